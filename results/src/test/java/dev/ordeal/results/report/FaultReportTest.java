@@ -111,7 +111,7 @@ class FaultReportTest {
   @Test
   void hints_fit_a_short_run_of_everything_on_unused_disks() {
     assertThat(everything(POWER_LOSS.formatted("")))
-        .contains("the plan \"everything\" needs about 180 s", "data folders were empty")
+        .contains("the plan \"everything\" needs about 180 s", "no file in their data folders")
         .contains("first success: kill (instead of power-loss)")
         .doesNotContain("withDisks()");
   }

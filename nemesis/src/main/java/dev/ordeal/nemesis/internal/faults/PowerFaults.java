@@ -7,17 +7,16 @@ import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
-import dev.ordeal.harness.cluster.Storage;
-import dev.ordeal.harness.cluster.VirtualTime;
+import dev.ordeal.harness.cluster.internal.capabilities.DiskWrites;
 import dev.ordeal.nemesis.internal.evidence.DiskCounts;
 import dev.ordeal.nemesis.internal.evidence.ProbeResult;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
+import dev.ordeal.nemesis.internal.injection.ClusterNames;
 import dev.ordeal.nemesis.internal.injection.Effect;
 import dev.ordeal.nemesis.internal.injection.FaultKind;
 import dev.ordeal.nemesis.internal.injection.Mechanism;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import dev.ordeal.nemesis.internal.injection.Undo;
-import java.io.UncheckedIOException;
 import java.util.List;
 
 /**
@@ -71,37 +70,33 @@ public final class PowerFaults {
 
     @Override
     public Effect inject(Parameters parameters, Cluster cluster, Undo undo) throws Exception {
-      var equipped = withDisks(cluster.nodes(), cluster);
-      boolean isBypassed = !equipped.isEmpty() && bypassesDisks(equipped, cluster);
       var effect = ending.inject(parameters, cluster, undo);
       var hit = effect.done().targets().nodes();
-      boolean hasDisks =
-          equipped.stream().anyMatch(node -> hit.isEmpty() || hit.contains(node.name()));
-      if (hasDisks && !isBypassed) {
+      var equipped =
+          withDisks(cluster.nodes(), cluster).stream()
+              .filter(node -> hit.isEmpty() || hit.contains(node.name()))
+              .toList();
+      if (!equipped.isEmpty() && equipped.stream().allMatch(node -> usesDisks(node, cluster))) {
         return effect;
       }
       Impact kill = effect.done().with(Caveat.APPLIED_AS_KILL);
-      return new Effect(hasDisks ? kill.with(Caveat.DISKS_UNUSED) : kill, effect.probe());
+      return new Effect(equipped.isEmpty() ? kill : kill.with(Caveat.DISKS_UNUSED), effect.probe());
     }
   }
 
   /**
-   * A real node may store its data outside its data folder; a simulated one has no other place. A
-   * slowed sync shows that it does not, and may still block the listing of that folder.
+   * Returns whether a node or one of its replicas has written to its disk. A real node may store
+   * its data elsewhere; a simulated one has no other place.
    */
-  private static boolean bypassesDisks(List<Node> nodes, Cluster cluster) {
-    var storage = cluster.capability(Storage.class);
-    var disks = cluster.capability(Disks.class).orElseThrow();
-    if (storage.isEmpty()
-        || cluster.capability(VirtualTime.class).isPresent()
-        || nodes.stream().anyMatch(node -> disks.evidence(node).syncsSlowed() > 0)) {
-      return false;
+  private static boolean usesDisks(Node node, Cluster cluster) {
+    DiskWrites writes = cluster.capability(DiskWrites.class).orElse(null);
+    if (writes == null) {
+      return true;
     }
-    try {
-      return nodes.stream().noneMatch(node -> storage.get().hasData(node).orElse(true));
-    } catch (UncheckedIOException hitByAnotherFault) {
-      return false;
-    }
+    List<String> replicas = ClusterNames.asStack(cluster).of(node.name()).orElseThrow().nodes();
+    return cluster.nodes().stream()
+        .filter(replica -> replicas.contains(replica.name()))
+        .anyMatch(writes::hasWritten);
   }
 
   private static ProbeResult losePower(NodeEnding.Strike strike) {

@@ -27,8 +27,8 @@ final class FaultNotes {
       "power-loss only killed the nodes. Use withDisks(), and keep the nodes' data in place.data()";
 
   private static final String UNUSED_DISKS =
-      "Unsynced writes were not tested: power-loss only killed the nodes, because their data"
-          + " folders were empty.";
+      "Unsynced writes were not tested: power-loss only killed the nodes, because they had"
+          + " written no file in their data folders since they became ready.";
 
   private FaultNotes() {}
 
@@ -47,14 +47,27 @@ final class FaultNotes {
             .map(timeline::ofKind)
             .filter(KindRecord::isAppliedAsKill)
             .toList();
-    if (timeline.faults().stream().anyMatch(one -> one.has(Caveat.DISKS_UNUSED))) {
-      return Evidence.missing(
-          kills.stream()
-              .map(kind -> Gap.of(Gap.Cause.DISKS_BYPASSED, kind.kind(), UNUSED_DISKS))
-              .toList());
+    var bypassed =
+        timeline.faults().stream()
+            .filter(fault -> fault.has(Caveat.DISKS_UNUSED) && !isMadeUpFor(fault, timeline))
+            .map(fault -> Gap.of(Gap.Cause.DISKS_BYPASSED, fault.kind(), UNUSED_DISKS))
+            .findFirst();
+    if (bypassed.isPresent()) {
+      return Evidence.missing(List.of(bypassed.get()));
     }
     var loss = Obligation.open(Obligation.Kind.FAULT, "loss of unsynced writes");
     return Evidence.of(kills.isEmpty() ? List.of() : List.of(loss.notApplicable(ONLY_KILLS)));
+  }
+
+  /** Returns whether each node of a power loss has met another one, on a disk that was in use. */
+  private static boolean isMadeUpFor(AppliedFault unused, FaultTimeline timeline) {
+    var tested =
+        timeline.faults().stream()
+            .filter(fault -> fault.kind().equals(unused.kind()))
+            .filter(fault -> !fault.has(Caveat.APPLIED_AS_KILL))
+            .flatMap(fault -> fault.impact().targets().nodes().stream())
+            .toList();
+    return !tested.isEmpty() && tested.containsAll(unused.impact().targets().nodes());
   }
 
   /** A plan that proceeds in steps has spare injections, and repeats a step that had no effect. */

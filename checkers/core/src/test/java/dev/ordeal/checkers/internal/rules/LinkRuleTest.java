@@ -327,6 +327,23 @@ class LinkRuleTest {
         .containsExactly("disks-bypassed:power-loss");
   }
 
+  @ParameterizedTest
+  @CsvSource({"db, 0", "app, 1"})
+  void only_a_power_loss_of_the_same_node_makes_up_for_an_unused_disk(String next, int findings) {
+    var history =
+        History.parse(
+            """
+            nemesis invoke power-loss
+            nemesis info   power-loss {nodes [db], bit true, applied-as kill, disks unused}
+            nemesis invoke power-loss
+            nemesis info   power-loss {nodes [%s], bit true}
+            """
+                .formatted(next));
+
+    assertThat(FaultNotes.of(FaultTimeline.of(history, Map.of("power-loss", "restart"))).causes())
+        .hasSize(findings);
+  }
+
   @Test
   void a_missed_fault_leaves_no_obligation_open_on_an_undeclared_link() {
     var use = new LinkUse("clients", "app", 100, List.of(), StrayTraffic.NONE, false, "");

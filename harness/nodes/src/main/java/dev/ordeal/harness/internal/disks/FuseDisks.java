@@ -5,11 +5,15 @@ import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.internal.capabilities.DiskSteps;
+import dev.ordeal.harness.cluster.internal.capabilities.DiskWrites;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * The fault-injecting disks of real nodes. Each node has one volume in a FUSE file system that is
  * mounted for the cluster.
  */
-public final class FuseDisks implements Disks, DiskSteps, AutoCloseable {
+public final class FuseDisks implements Disks, DiskSteps, DiskWrites, AutoCloseable {
   /** The capacity of each disk: 256 MiB. Data is held in memory, which is allocated as needed. */
   public static final long CAPACITY_BYTES = 256L << 20;
 
@@ -36,6 +40,11 @@ public final class FuseDisks implements Disks, DiskSteps, AutoCloseable {
 
   private final FuseMount mount;
   private final Consumer<? super Collection<Node>> end;
+
+  /** The bytes that had been written when each node became ready; absent while it starts. */
+  private final Map<String, Long> writtenAtReady = new ConcurrentHashMap<>();
+
+  private final Set<String> writers = ConcurrentHashMap.newKeySet();
 
   private FuseDisks(FuseMount mount, Consumer<? super Collection<Node>> end) {
     this.mount = mount;
@@ -189,6 +198,29 @@ public final class FuseDisks implements Disks, DiskSteps, AutoCloseable {
     return new DiskEvidence(
         counts[0], counts[1], counts[2], counts[3], counts[4], counts[5], counts[6], counts[7],
         counts[8], counts[9]);
+  }
+
+  /** Notes that a node is ready, so that its writes count for {@link #hasWritten}. */
+  public void ready(Node node) {
+    writtenAtReady.putIfAbsent(node.name(), bytesWritten(node));
+  }
+
+  /** Notes that a node is about to start again, so that its writes no longer count. */
+  public void starting(Node node) {
+    if (hasWritten(node)) {
+      writers.add(node.name());
+    }
+    writtenAtReady.remove(node.name());
+  }
+
+  @Override
+  public boolean hasWritten(Node node) {
+    Long atReady = writtenAtReady.get(node.name());
+    return writers.contains(node.name()) || (atReady != null && bytesWritten(node) > atReady);
+  }
+
+  private long bytesWritten(Node node) {
+    return Long.parseLong(mount.request("written " + node.name()));
   }
 
   /** Unmounts the disks. The nodes must have exited already. Idempotent. */

@@ -38,8 +38,9 @@ public record DataFolders(Function<Node, Path> folder, Predicate<Node> alive, Co
 
   @Override
   public Optional<Boolean> hasData(Node node) {
-    try (var children = Files.list(folder.apply(node))) {
-      return Optional.of(children.findAny().isPresent());
+    try (var files =
+        Files.find(folder.apply(node), Integer.MAX_VALUE, (_, file) -> !file.isDirectory())) {
+      return Optional.of(files.findAny().isPresent());
     } catch (IOException failure) {
       throw new UncheckedIOException(failure);
     }

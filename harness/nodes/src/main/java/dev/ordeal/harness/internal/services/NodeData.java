@@ -37,6 +37,7 @@ public final class NodeData {
   private final boolean isUsed;
   private final Set<Path> scratch = ConcurrentHashMap.newKeySet();
   private final Map<String, Path> folders = new ConcurrentSkipListMap<>();
+  private final Map<String, Path> innerFolders = new ConcurrentHashMap<>();
   private final Map<String, GivenFiles> given = new ConcurrentHashMap<>();
   private final Set<List<String>> givenPaths = ConcurrentHashMap.newKeySet();
   private final KeptData kept;
@@ -74,6 +75,11 @@ public final class NodeData {
     return folder;
   }
 
+  /** Notes that the folder which a node sees as its data folder lies below its own. */
+  public void nest(String node, Path inner) {
+    innerFolders.put(node, inner);
+  }
+
   /**
    * Keeps the files that the test gives to a node, and their credentials, out of the run folder.
    *
@@ -84,17 +90,26 @@ public final class NodeData {
     files.forEach((name, text) -> {
       Secrets.rememberFile(name, text);
       String inside = name.startsWith(prefix) ? name.substring(prefix.length()) : name;
+      Path inner = innerFolders.get(place.name());
+      if (inner != null && (name.startsWith(prefix) || !name.startsWith("/"))) {
+        inside = folder(place.name()).relativize(inner.resolve(inside)).toString();
+      }
       givenPaths.add(List.of(place.name(), inside.replaceFirst("^(\\./|/)+", "")));
+      Path folder = folders.get(place.name());
       kept.exclude(
-          Optional.ofNullable(folders.get(place.name()))
-              .map(folder -> Path.of(folder.toString(), inside)),
+          folder == null ? Optional.empty() : Optional.of(Path.of(folder.toString(), inside)),
           text);
     });
   }
 
   /** Returns the writer of the test's files into a node's data folder. */
   public GivenFiles given(String node) {
-    return given.computeIfAbsent(node, any -> new GivenFiles(folder(node)));
+    return given.computeIfAbsent(node, _ -> new GivenFiles(innerFolder(node)));
+  }
+
+  /** Returns the folder that a node sees as its data folder. */
+  public Path innerFolder(String node) {
+    return innerFolders.getOrDefault(node, folder(node));
   }
 
   /** Returns the capability that inspects and erases the data folders. */

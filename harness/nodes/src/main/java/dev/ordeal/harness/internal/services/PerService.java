@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.DiskSteps;
+import dev.ordeal.harness.cluster.internal.capabilities.DiskWrites;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -39,7 +40,7 @@ final class PerService {
   }
 
   private static <C> Optional<C> of(Class<C> kind, ServiceHost host) {
-    if (kind == Disks.class || kind == DiskSteps.class) {
+    if (kind == Disks.class || kind == DiskSteps.class || kind == DiskWrites.class) {
       boolean hasDisks = host.spec().nodes().has(NodeSettings.Option.DISKS);
       return host.parts().data().disks().filter(any -> hasDisks).map(kind::cast);
     }

@@ -23,6 +23,7 @@ import dev.ordeal.harness.cluster.internal.DamageTolerance;
 import dev.ordeal.harness.cluster.internal.Steps;
 import dev.ordeal.harness.cluster.internal.capabilities.DataFiles;
 import dev.ordeal.harness.cluster.internal.capabilities.DiskSteps;
+import dev.ordeal.harness.cluster.internal.capabilities.DiskWrites;
 import dev.ordeal.harness.cluster.internal.capabilities.Failovers;
 import dev.ordeal.harness.cluster.internal.capabilities.Isolation;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
@@ -70,6 +71,7 @@ public final class ServiceCluster implements Cluster {
       Set.of(
           Disks.class,
           DiskSteps.class,
+          DiskWrites.class,
           Clocks.class,
           Jvms.class,
           Pressure.class,
@@ -140,6 +142,12 @@ public final class ServiceCluster implements Cluster {
       var resolved =
           services.stream().map(spec -> spec.runner().resolve(spec)).map(LinkTls::resolve).toList();
       requirePorts(resolved);
+      for (ServiceSpec service : resolved) {
+        Optional<String> obstacle = Declaration.obstacle(service);
+        if (obstacle.isPresent()) {
+          throw new SetupFailure(obstacle.get());
+        }
+      }
       Debugging.requireAmong(
           resolved.stream()
               .filter(one ->

@@ -6,10 +6,14 @@ import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.run.configure.TrialSettings.Hook;
 import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -51,6 +55,7 @@ public final class ServiceSpec {
   private boolean hasTrustStore;
   private boolean isJob;
   private boolean mayBeJob;
+  private Set<Declaration> declarations = Set.of();
 
   /** Creates an unnamed service, whose nodes are n1, n2 and so on, with one port. */
   public ServiceSpec(Runner runner, NodeSettings nodes) {
@@ -84,6 +89,7 @@ public final class ServiceSpec {
     copy.hasTrustStore = hasTrustStore;
     copy.isJob = isJob;
     copy.mayBeJob = mayBeJob;
+    copy.declarations = declarations;
     change.accept(copy);
     return copy;
   }
@@ -168,13 +174,31 @@ public final class ServiceSpec {
     return List.copyOf(versions.keySet());
   }
 
+  /** Returns the service that supplies a version, or this one if there is no such version. */
+  ServiceSpec program(String version) {
+    return versions.getOrDefault(version, this);
+  }
+
+  /** Returns the options that the user has set, without those of a built-in server. */
+  public Set<Declaration> declarations() {
+    return declarations;
+  }
+
+  public ServiceSpec withDeclarations(Collection<Declaration> all) {
+    return changed(copy -> copy.declarations = Collections.unmodifiableSet(new TreeSet<>(all)));
+  }
+
+  public ServiceSpec declaring(Declaration more) {
+    return withDeclarations(plus(List.copyOf(declarations), List.of(more)));
+  }
+
   public ServiceSpec withVersion(String version, ServiceSpec program) {
     return changed(copy -> copy.versions = plus(versions, version, program));
   }
 
   /** Returns a copy that runs the program of a version, or its own if there is no such version. */
   public ServiceSpec inVersion(String version) {
-    var other = versions.getOrDefault(version, this);
+    var other = program(version);
     return with(other.runner)
         .withCommand(other.command)
         .withLaunchSteps(other.launchSteps)

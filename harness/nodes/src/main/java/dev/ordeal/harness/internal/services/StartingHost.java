@@ -10,6 +10,7 @@ import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.internal.capabilities.Versions;
 import dev.ordeal.harness.internal.clock.Faketime;
+import dev.ordeal.harness.internal.disks.FuseDisks;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.PrintedLine;
@@ -298,6 +299,7 @@ public abstract class StartingHost extends ServiceHost {
   @Override
   public final void launch(Node node) {
     declared.ifPresent(leader -> leader.starts(node));
+    disks().ifPresent(disks -> disks.starting(node));
     parts().agents().starting(node.name(), true);
     spawn(node);
   }
@@ -324,10 +326,17 @@ public abstract class StartingHost extends ServiceHost {
   public final void restarted(Node node, boolean isReady) {
     if (isReady) {
       parts().data().kept().started(node.name());
+      disks().ifPresent(disks -> disks.ready(node));
       observeOutput(node);
     } else {
       parts().data().kept().startFailed(node.name(), () -> localData(node.name()));
     }
+  }
+
+  /** Returns this service's disks, unless their server has exited, which is reported otherwise. */
+  private Optional<FuseDisks> disks() {
+    boolean isServed = has(NodeSettings.Option.DISKS) && !parts().data().haveDisksEnded();
+    return isServed ? parts().data().disks() : Optional.empty();
   }
 
   /** Returns a folder of this machine that has the data of a node that is down. */

@@ -2,6 +2,7 @@ package dev.ordeal.harness.cluster.services;
 
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
+import dev.ordeal.harness.internal.services.Declaration;
 import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import java.util.Collections;
@@ -52,9 +53,10 @@ final class ContainerServers {
           case MARIADB -> throw new IllegalArgumentException(ReplicatedServers.NO_MYSQL);
         };
     ServiceSpec own = container.spec();
+    boolean hasFolder = own.declarations().contains(Declaration.DATA);
     ServiceSpec spec =
         own.withCommand(place -> options(name, own.command().apply(place)))
-            .with(runner.plain())
+            .with(hasFolder ? runner.plain().withData(runner.data()) : runner.plain())
             .extending(local.spec());
     var timeouts = List.of(spec.nodes().startTimeout(), local.spec().nodes().startTimeout());
     return container

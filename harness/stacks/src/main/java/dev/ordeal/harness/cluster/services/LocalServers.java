@@ -275,7 +275,7 @@ final class LocalServers {
 
   private static Service known(KnownServer server, Service service, String connectionString) {
     return service
-        .with(server.appliedTo(service.spec()))
+        .with(server.appliedTo(service.spec()).withDeclarations(List.of()))
         .connectedBy(new ConnectionString(connectionString, ""));
   }
 }

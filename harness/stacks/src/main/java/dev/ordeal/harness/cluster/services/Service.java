@@ -22,6 +22,7 @@ import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.ports.PortNames;
+import dev.ordeal.harness.internal.services.Declaration;
 import dev.ordeal.harness.internal.services.ServiceSpec;
 import dev.ordeal.harness.internal.services.StubSource;
 import java.net.InetSocketAddress;
@@ -45,6 +46,9 @@ import org.testcontainers.containers.GenericContainer;
  * <p>A service with one replica has one node of the same name. Several replicas are named {@code
  * app-1}, {@code app-2} and so on. Arguments, environment variables and files may contain the
  * placeholders of {@link NodePlace#fill}, such as {@code ${port}} and {@code ${db.address}}.
+ *
+ * <p>An option that a service would ignore is rejected: by the option itself, by {@link Stack#of}
+ * if that depends on other options, or when the stack starts if its container is running already.
  *
  * <p>A name begins with a letter, and has at most 50 letters, digits, {@code _} and {@code -}.
  * These names are reserved: {@code all}, {@code clients}, {@code it}, {@code leader}, {@code
@@ -268,7 +272,7 @@ public final class Service {
     if (count < 1) {
       throw new IllegalArgumentException("replicas must be at least 1, but was " + count);
     }
-    return started("replicas").with(spec.nodes().withCount(count));
+    return declare(Declaration.REPLICAS, spec.nodes().withCount(count));
   }
 
   /**
@@ -294,14 +298,24 @@ public final class Service {
    * @throws IllegalArgumentException for any other service, or an option that its server lacks
    */
   public Service replicated(Replication... options) {
+    for (Declaration earlier : spec.declarations()) {
+      if (Declaration.LEADER_QUERIES.contains(earlier) || earlier == Declaration.READY_WHEN) {
+        throw new IllegalArgumentException(
+            "replicated() would replace the %s of %s with its own: call %s after it"
+                .formatted(earlier, name(), earlier));
+      }
+    }
     Service single = this;
     if (connection.isEmpty() && spec.runner() instanceof ContainerRunner runner) {
       single =
           runner.server().map(server -> ContainerServers.of(this, runner, server)).orElse(this);
     }
     single.builtIn("replicated()");
-    return ReplicatedServers.of(
-        single, single.spec.server().orElseThrow(), Set.copyOf(List.of(options)));
+    Service cluster =
+        ReplicatedServers.of(
+            single, single.spec.server().orElseThrow(), Set.copyOf(List.of(options)));
+    return cluster.declare(
+        Declaration.REPLICATED, cluster.spec.withDeclarations(spec.declarations()));
   }
 
   /**
@@ -355,7 +369,7 @@ public final class Service {
    * those from traffic that bypasses the links.
    */
   public Service controller(Trial.SetupHook code) {
-    return started("controller").with(spec.withController(code::run));
+    return declare(Declaration.CONTROLLER, spec.withController(code::run));
   }
 
   /**
@@ -388,7 +402,8 @@ public final class Service {
 
   private Service after(List<Service> services) {
     return new Service(
-        spec.dependingOn(services.stream().map(Service::name).toList()),
+        spec.dependingOn(services.stream().map(Service::name).toList())
+            .declaring(Declaration.DEPENDS_ON),
         Stream.concat(dependencies.stream(), services.stream()).toList(),
         connection);
   }
@@ -405,7 +420,7 @@ public final class Service {
    * that has {@code cat}.
    */
   public Service port(int port) {
-    return with(spec.withPort(LinkLayout.FIRST, checked(port))).noJob();
+    return declare(Declaration.PORT, spec.withPort(LinkLayout.FIRST, checked(port))).noJob();
   }
 
   /**
@@ -413,7 +428,7 @@ public final class Service {
    * stack with containers, a service may have up to 16 additional ports.
    */
   public Service port(String name, int port) {
-    return started("named ports").with(spec.withPort(PortNames.of(name).get(0), checked(port)));
+    return declare(Declaration.NAMED_PORT, spec.withPort(PortNames.of(name).get(0), checked(port)));
   }
 
   private static int checked(int port) {
@@ -430,7 +445,7 @@ public final class Service {
    * at its process.
    */
   public Service withoutPort() {
-    return started("withoutPort").with(spec.withoutPorts()).noJob();
+    return declare(Declaration.WITHOUT_PORT, spec.withoutPorts()).noJob();
   }
 
   /**
@@ -440,7 +455,7 @@ public final class Service {
    * <p>Its dependents inherit its dependencies.
    */
   public Service runsOnce() {
-    return started("runsOnce").with(spec.asJob());
+    return declare(Declaration.RUNS_ONCE, spec.asJob());
   }
 
   /**
@@ -450,18 +465,19 @@ public final class Service {
    * <p>The verdict lists the exits either way.
    */
   public Service restartsOnExit() {
-    return started("restartsOnExit").with(spec.nodes().with(NodeSettings.Option.RESTARTS)).noJob();
+    return declare(Declaration.RESTARTS_ON_EXIT, spec.nodes().with(NodeSettings.Option.RESTARTS))
+        .noJob();
   }
 
   /** Returns a copy with more arguments at the end of its command. */
   public Service arguments(String... arguments) {
     var more = List.of(arguments);
-    return started("arguments")
-        .with(
-            spec.withCommand(
-                spec.command() instanceof JavaCommand java
-                    ? java.arguments(appended(java.arguments(), more))
-                    : appended(spec.command(), more)));
+    return declare(
+        Declaration.ARGUMENTS,
+        spec.withCommand(
+            spec.command() instanceof JavaCommand java
+                ? java.arguments(appended(java.arguments(), more))
+                : appended(spec.command(), more)));
   }
 
   private static Function<NodePlace, List<String>> appended(
@@ -472,7 +488,7 @@ public final class Service {
 
   /** Returns a copy with one more environment variable. */
   public Service environment(String name, String value) {
-    return started("environment").with(spec.withVariable(name, value));
+    return declare(Declaration.ENVIRONMENT, spec.withVariable(name, value));
   }
 
   /**
@@ -483,7 +499,7 @@ public final class Service {
    * {@link #initialFile} for data.
    */
   public Service file(String name, String text) {
-    return started("files").with(spec.withFile(name, text));
+    return declare(Declaration.FILE, spec.withFile(name, text));
   }
 
   /**
@@ -495,7 +511,7 @@ public final class Service {
    * {@linkplain #data data folder}.
    */
   public Service initialFile(String name, String text) {
-    return started("files").with(spec.withInitialFile(name, text));
+    return declare(Declaration.INITIAL_FILE, spec.withInitialFile(name, text));
   }
 
   /**
@@ -503,8 +519,8 @@ public final class Service {
    * its program or image, arguments, environment and files from the given service, and all else
    * from this one. A node keeps its data folder. The first version is named {@code initial}.
    *
-   * <p>A container is replaced by a new one, and loses what it wrote outside its data folder and
-   * its mounts. Deploying {@code initial} rolls back.
+   * <p>A container is replaced by a new one, and loses what it wrote outside its data folder, the
+   * volumes of its image and its mounts. Deploying {@code initial} rolls back.
    *
    * @throws IllegalArgumentException unless both services are processes or both are containers
    */
@@ -512,12 +528,14 @@ public final class Service {
     if (!version.matches("[A-Za-z0-9][\\w.-]*") || version.equals(Versions.INITIAL)) {
       throw new IllegalArgumentException(
           "version must be a name such as v2, other than 'initial', but was '" + version + "'");
-    } else if (started("versions").spec.kind() != program.spec.kind()) {
+    }
+    Service versioned = declare(Declaration.VERSION, spec.withVersion(version, program.spec));
+    if (spec.kind() != program.spec.kind()) {
       throw new IllegalArgumentException(
           "%s runs as %s, so its version %s must too"
               .formatted(name(), spec.kind().word(), version));
     }
-    return with(spec.withVersion(version, program.spec));
+    return versioned;
   }
 
   /** Returns a copy whose containers keep durable data in this folder. The default is /data. */
@@ -526,7 +544,7 @@ public final class Service {
       throw new IllegalArgumentException(
           name() + " is not a container: the data folder of a process is ${data}");
     }
-    return with(spec.with(containers.withData(folder)));
+    return declare(Declaration.DATA, spec.with(containers.withData(folder)));
   }
 
   /**
@@ -534,15 +552,24 @@ public final class Service {
    * default, a node is ready when its port accepts connections. This implies {@link #http}.
    */
   public Service readyAt(String path) {
-    var ready = readyWhen(new HttpQuestion(path));
+    var ready = readiness(Declaration.READY_AT, new HttpQuestion(path), Declaration.READY_WHEN);
     return ready.with(ready.spec.http());
   }
 
   /**
-   * Returns a copy whose nodes are ready when the predicate is true. It is polled at each start.
+   * Returns a copy whose nodes are ready when the predicate is true. It is polled at each start, in
+   * addition to {@link #readyAt}.
    */
   public Service readyWhen(Predicate<? super Node> ready) {
-    return with(spec.nodes().withReadyWhen(ready)).noJob();
+    return readiness(Declaration.READY_WHEN, ready, Declaration.READY_AT);
+  }
+
+  /** Replaces the readiness check, unless that has the user's condition of the other option. */
+  private Service readiness(Declaration option, Predicate<? super Node> ready, Declaration other) {
+    Predicate<? super Node> earlier = spec.nodes().readyWhen();
+    Predicate<Node> both = node -> earlier.test(node) && ready.test(node);
+    var nodes = spec.nodes().withReadyWhen(spec.declarations().contains(other) ? both : ready);
+    return declare(option, nodes).noJob();
   }
 
   /** Returns a copy as {@link #readyWhen(Predicate)} does, for a check that may throw anything. */
@@ -554,7 +581,7 @@ public final class Service {
    * Returns a copy whose nodes are ready when they have logged a match of the regular expression.
    */
   public Service readyWhenLogged(String regex) {
-    return started("readyWhenLogged").with(spec.nodes().withReadyLine(regex)).noJob();
+    return declare(Declaration.READY_WHEN_LOGGED, spec.nodes().withReadyLine(regex)).noJob();
   }
 
   /**
@@ -564,12 +591,12 @@ public final class Service {
    * Testcontainers object with a longer {@code withStartupTimeout} gets that time instead.
    */
   public Service startTimeout(Duration timeout) {
-    return with(spec.nodes().withStartTimeout(timeout));
+    return declare(Declaration.START_TIMEOUT, spec.nodes().withStartTimeout(timeout));
   }
 
   /** Returns a copy with the given probe, whose response shows that a node or link works. */
   public Service probe(Question question) {
-    return with(spec.nodes().withProbe(question));
+    return declare(Declaration.PROBE, spec.nodes().withProbe(question));
   }
 
   /**
@@ -578,8 +605,11 @@ public final class Service {
    * Question#http2}.
    */
   public Service http() {
-    var http = with(spec.http());
-    return spec.nodes().probe().equals(Question.ours()) ? http.probe(Question.http2()) : http;
+    NodeSettings nodes = spec.nodes();
+    boolean hasDefaultProbe = nodes.probe().equals(Question.ours());
+    return declare(
+        Declaration.HTTP,
+        spec.http().with(hasDefaultProbe ? nodes.withProbe(Question.http2()) : nodes));
   }
 
   /**
@@ -596,7 +626,7 @@ public final class Service {
    * inconclusive.
    */
   public Service https() {
-    return with(spec.https(Optional.empty()));
+    return declare(Declaration.HTTPS, spec.https(Optional.empty()));
   }
 
   /**
@@ -609,7 +639,7 @@ public final class Service {
    * valid host name, such as {@code my_db}.
    */
   public Service https(TlsCertificate certificate) {
-    return with(spec.https(Optional.of(certificate.identity())));
+    return declare(Declaration.HTTPS, spec.https(Optional.of(certificate.identity())));
   }
 
   /**
@@ -617,7 +647,7 @@ public final class Service {
    * place of the JDK's own. Other programs need {@code ${trust.pem}} or {@code ${trust.pkcs12}}.
    */
   public Service withTrustStore() {
-    return started("withTrustStore").with(spec.withTrustStore());
+    return declare(Declaration.TRUST_STORE, spec.withTrustStore());
   }
 
   /**
@@ -626,12 +656,12 @@ public final class Service {
    * those of this machine. It has an effect only on Linux. Containers always use host names.
    */
   public Service withHostName() {
-    return with(spec.nodes().with(NodeSettings.Option.HOST_NAME));
+    return declare(Declaration.HOST_NAME, spec.nodes().with(NodeSettings.Option.HOST_NAME));
   }
 
   /** Returns a copy whose nodes no fault targets. The links to them can still have faults. */
   public Service exemptFromFaults() {
-    return with(spec.exempt());
+    return declare(Declaration.EXEMPT, spec.exempt());
   }
 
   /**
@@ -647,7 +677,7 @@ public final class Service {
     if (window.isNegative() || window.isZero()) {
       throw new IllegalArgumentException("window must be positive, but was " + window);
     }
-    return with(spec.losingWrites(window));
+    return declare(Declaration.MAY_LOSE_WRITES, spec.losingWrites(window));
   }
 
   /**
@@ -659,7 +689,7 @@ public final class Service {
    * Ordeal waits until all its nodes are {@linkplain #readyWhen ready} again.
    */
   public Service failsOver() {
-    return with(spec.failingOver());
+    return declare(Declaration.FAILS_OVER, spec.failingOver());
   }
 
   /**
@@ -669,8 +699,8 @@ public final class Service {
    * node may lose acknowledged data or return wrong data. This needs at least three replicas.
    */
   public Service toleratesFileDamage() {
-    return started("toleratesFileDamage")
-        .with(spec.nodes().with(NodeSettings.Option.TOLERATES_DAMAGE));
+    return declare(
+        Declaration.TOLERATES_DAMAGE, spec.nodes().with(NodeSettings.Option.TOLERATES_DAMAGE));
   }
 
   /**
@@ -680,7 +710,7 @@ public final class Service {
    * #failsOver() fail over}.
    */
   public Service leader(Function<? super List<Node>, Optional<Node>> leader) {
-    return with(spec.nodes().withLeader(leader));
+    return declare(Declaration.LEADER, spec.nodes().withLeader(leader));
   }
 
   /**
@@ -688,7 +718,7 @@ public final class Service {
    * which the query throws does not lead, so the query need not handle nodes that are down.
    */
   public Service leaderWhen(Leadership.Claim claim) {
-    return with(spec.nodes().withLeaderClaim(claim));
+    return declare(Declaration.LEADER_WHEN, spec.nodes().withLeaderClaim(claim));
   }
 
   /**
@@ -696,36 +726,47 @@ public final class Service {
    * leader. A failover is complete when other nodes lead all shards of the former leader.
    */
   public Service leaderOf(Leadership.Shards query) {
-    return with(spec.nodes().withShards(query));
+    return declare(Declaration.LEADER_OF, spec.nodes().withShards(query));
   }
 
-  /** Returns a copy whose data folders are on disks that support faults. This requires FUSE. */
+  /**
+   * Returns a copy whose data folders are on disks that support faults. This requires FUSE. The
+   * volumes of a container's image are on its disk too. A {@code PostgreSQLContainer} with its
+   * default command starts without the {@code fsync=off} of that command.
+   */
   public Service withDisks() {
-    return started("withDisks").with(spec.nodes().with(NodeSettings.Option.DISKS));
+    return declare(Declaration.DISKS, spec.nodes().with(NodeSettings.Option.DISKS));
   }
 
   /** Returns a copy whose clocks can be skewed. Without libfaketime, this works only for JVMs. */
   public Service withClocks() {
-    return started("withClocks").with(spec.nodes().with(NodeSettings.Option.CLOCKS));
+    return declare(Declaration.CLOCKS, spec.nodes().with(NodeSettings.Option.CLOCKS));
   }
 
   /** Returns a copy of this running service that faults can kill and start with these actions. */
   public Service kills(NodeAction kill, NodeAction start) {
-    return with(spec.with(running("kills").with(Processes.Deed.KILL, kill, start)));
+    return declare(
+        Declaration.KILLS, spec.with(running("kills").with(Processes.Deed.KILL, kill, start)));
   }
 
   /** Returns a copy of this running service that faults can pause and resume with these actions. */
   public Service pauses(NodeAction pause, NodeAction resume) {
-    return with(spec.with(running("pauses").with(Processes.Deed.PAUSE, pause, resume)));
+    return declare(
+        Declaration.PAUSES, spec.with(running("pauses").with(Processes.Deed.PAUSE, pause, resume)));
   }
 
-  private Service started(String feature) {
-    if (!spec.isStarted()) {
-      throw new IllegalArgumentException(
-          "%s is a running service, but %s can be used only for a service that Ordeal starts"
-              .formatted(name(), feature));
-    }
-    return this;
+  /** Returns a copy with the change that an option of the user makes. */
+  private Service declare(Declaration option, ServiceSpec changed) {
+    option
+        .obstacleOfKind(spec)
+        .ifPresent(obstacle -> {
+          throw new IllegalArgumentException(obstacle);
+        });
+    return with(changed.declaring(option));
+  }
+
+  private Service declare(Declaration option, NodeSettings changed) {
+    return declare(option, spec.with(changed));
   }
 
   private RunningRunner running(String feature) {
@@ -739,10 +780,6 @@ public final class Service {
 
   private Service noJob() {
     return with(spec.possiblyJob(false));
-  }
-
-  private Service with(NodeSettings nodes) {
-    return with(spec.with(nodes));
   }
 
   Service with(ServiceSpec changed) {

@@ -10,6 +10,7 @@ import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.hosts.HostSettings;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
+import dev.ordeal.harness.internal.services.Declaration;
 import dev.ordeal.harness.internal.services.Runner;
 import dev.ordeal.harness.internal.services.ServiceCluster;
 import dev.ordeal.harness.internal.services.ServiceSpec;
@@ -61,6 +62,12 @@ public final class Stack implements Backend {
               + listed.get(0)
               + " has no port: list another first");
     }
+    for (ServiceSpec spec : specs()) {
+      Optional<String> obstacle = Declaration.obstacle(spec);
+      if (obstacle.isPresent()) {
+        throw new IllegalArgumentException(obstacle.get());
+      }
+    }
     var leaders =
         specs().stream()
             .filter(spec -> spec.nodes().leader().isPresent() && !spec.isFailoverCluster())
@@ -81,7 +88,8 @@ public final class Stack implements Backend {
    * place of a dependency with the same name.
    *
    * @param entry the service to which clients connect
-   * @throws IllegalArgumentException if two different services have the same name
+   * @throws IllegalArgumentException if two different services have the same name, or a service
+   *     would ignore one of its options
    */
   public static Stack of(Service entry, Service... others) {
     return new Stack(Stream.concat(Stream.of(entry), Stream.of(others)).toList());

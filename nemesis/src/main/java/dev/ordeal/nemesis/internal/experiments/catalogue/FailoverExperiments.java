@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * The cluster is not under test, so it gets only the faults that the application can notice. The
  * first node stands for a leader that the application uses.
  */
-record FailoverExperiments(ServiceExperiments service) {
+record FailoverExperiments(ServiceExperiments service, List<String> versions) {
   private List<String> nodes() {
     return service.nodes();
   }
@@ -45,7 +45,7 @@ record FailoverExperiments(ServiceExperiments service) {
     return Stream.of(
             Stream.of(kill()),
             service.keepsWrites() ? Stream.of(pause(), isolate()) : Stream.<Procedure>of(),
-            service.deployment(List.of()),
+            service.deployment(versions),
             Stream.of(majorityLoss()))
         .flatMap(some -> some);
   }

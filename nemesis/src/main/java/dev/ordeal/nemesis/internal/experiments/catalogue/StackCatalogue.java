@@ -57,6 +57,11 @@ final class StackCatalogue {
 
   private final List<ClusterExperiments> clusters = new ArrayList<>();
   private final List<FailoverExperiments> failoverClusters = new ArrayList<>();
+
+  /** The dependencies whose declared failover is imitated on the links to them. */
+  private final List<ServiceExperiments> imitatedFailovers = new ArrayList<>();
+
+  private final List<String> omittedFailovers = new ArrayList<>();
   private final List<LeaseExperiments> leases = new ArrayList<>();
 
   /**
@@ -84,20 +89,25 @@ final class StackCatalogue {
       var nodes = member.nodes().stream().filter(node -> !spared.contains(node)).toList();
       boolean isApplication = !called.isEmpty() || !Collections.disjoint(serving, nodes);
       var service = new ServiceExperiments(member, nodes, isApplication, seen, fit);
+      boolean isDependency =
+          !isApplication
+              || stack.all().stream().anyMatch(one -> one.dependencies().contains(member.name()));
+      if (member.failsOver()) {
+        planFailover(service, isDependency);
+      }
       if (member.isExempt() || (!isApplication && isStub(service))) {
         continue;
       }
       services.add(service);
       if (!isApplication && isFailoverCluster(service)) {
-        failoverClusters.add(new FailoverExperiments(service));
+        failoverClusters.add(new FailoverExperiments(service, versions(service)));
         continue;
       }
       underTest.add(service);
       if (isApplication) {
         applications.add(service);
       }
-      if (!isApplication
-          || stack.all().stream().anyMatch(one -> one.dependencies().contains(member.name()))) {
+      if (isDependency) {
         dependencies.add(service);
       }
       if (serving.containsAll(nodes)) {
@@ -108,6 +118,23 @@ final class StackCatalogue {
         clusters.add(new ClusterExperiments(service, separable(service)));
       }
     }
+  }
+
+  /** A cluster really fails over, in the experiments that it gets anyway. */
+  private void planFailover(ServiceExperiments service, boolean isDependency) {
+    String omission = "The failover of " + service.service().name() + " was left out: %s.";
+    if (service.service().isExempt()) {
+      omittedFailovers.add(omission.formatted("it is exempt from faults"));
+    } else if (isDependency && !isFailoverCluster(service)) {
+      imitatedFailovers.add(service);
+    } else if (!isDependency && service.nodes().size() == 1) {
+      omittedFailovers.add(omission.formatted("it has one node, and no service depends on it"));
+    }
+  }
+
+  /** Returns a sentence for each declared failover that no experiment can test. */
+  List<String> omittedFailovers() {
+    return omittedFailovers;
   }
 
   private boolean isFailoverCluster(ServiceExperiments one) {
@@ -150,7 +177,7 @@ final class StackCatalogue {
     all.addAll(all(links, this::silences));
     all.addAll(all(links, one -> Stream.of(one.latency())));
     all.addAll(all(applications, ServiceExperiments::pauses));
-    all.addAll(all(applications, one -> one.deployment(versions(one))));
+    all.addAll(all(underTest, this::deployment));
     all.addAll(failovers(Failover.GONE));
     all.addAll(all(underTest, ServiceExperiments::killOfAll));
     all.addAll(
@@ -345,12 +372,7 @@ final class StackCatalogue {
 
   /** A server without a standby cannot fail over, so only its declaration adds this fault. */
   private List<Procedure> failovers(Failover mode) {
-    return all(
-        dependencies,
-        one ->
-            one.service().failsOver() && !isFailoverCluster(one)
-                ? Stream.of(one.failover(mode))
-                : Stream.of());
+    return all(imitatedFailovers, service -> Stream.of(service.failover(mode)));
   }
 
   /** Returns the dependencies that could fail over, but are not declared to. */
@@ -360,6 +382,14 @@ final class StackCatalogue {
             !one.service().failsOver() && fit.offers(Fault.failover(one.all(), Failover.READ_ONLY)))
         .map(one -> one.service().name())
         .toList();
+  }
+
+  /** A dependency is deployed only if it has versions. */
+  private Stream<Procedure> deployment(ServiceExperiments service) {
+    List<String> versions = versions(service);
+    return service.isApplication() || !versions.isEmpty()
+        ? service.deployment(versions)
+        : Stream.of();
   }
 
   private List<String> versions(ServiceExperiments service) {

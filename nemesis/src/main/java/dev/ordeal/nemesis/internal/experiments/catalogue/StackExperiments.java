@@ -96,6 +96,7 @@ public record StackExperiments(
           "Failovers were left out for %s: declare .failsOver() where production has a standby."
               .formatted(String.join(", ", single)));
     }
+    catalogue.omittedFailovers().forEach(leftOut);
     var leaderless = catalogue.withoutLeader();
     if (!leaderless.isEmpty()) {
       leftOut.accept(

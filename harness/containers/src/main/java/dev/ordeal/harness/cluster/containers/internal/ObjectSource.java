@@ -57,12 +57,10 @@ public final class ObjectSource implements ContainerRunner.Source {
 
   /** Only the main port of a container that runs already gets proxies. */
   private ServiceSpec adopted(ServiceSpec spec) {
-    if (spec.ports().isEmpty()
-        || spec.nodes().readyLine().isPresent()
-        || !spec.dependencies().isEmpty()) {
+    if (spec.ports().isEmpty() || !spec.dependencies().isEmpty()) {
       throw new SetupFailure(
           ("the container of %s is running already, so it must expose a port, and cannot"
-                  + " have dependencies or readyWhenLogged: let the trial start it")
+                  + " have dependencies: let the trial start it")
               .formatted(spec.name()));
     }
     var adopted =

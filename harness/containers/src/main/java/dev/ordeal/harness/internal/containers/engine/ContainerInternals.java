@@ -60,6 +60,17 @@ public final class ContainerInternals {
     call(container, "applyConfiguration", command);
   }
 
+  /** Returns the paths to which the object copies files when it creates its container. */
+  @SuppressWarnings("deprecation") // No other API exposes the files to copy.
+  public static List<String> copiedPaths(GenericContainer<?> container) {
+    var others =
+        (Map<?, ?>) read(GenericContainer.class, "copyToTransferableContainerPathMap", container);
+    return Stream.concat(
+            container.getCopyToFileContainerPathMap().values().stream(),
+            others.values().stream().map(String.class::cast))
+        .toList();
+  }
+
   /** Copies the configured files into the container, which must have been created. */
   @SuppressWarnings("deprecation") // No other API exposes the files to copy.
   static void copyFiles(GenericContainer<?> container) {

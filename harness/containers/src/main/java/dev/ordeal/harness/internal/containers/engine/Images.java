@@ -333,6 +333,13 @@ public final class Images {
         .toList();
   }
 
+  /** Returns the folders that an image on the engine declares as volumes. */
+  public List<String> volumes(String name) {
+    return config(name).get("Volumes") instanceof JsonObject volumes
+        ? List.copyOf(volumes.keySet())
+        : List.of();
+  }
+
   /** Returns the configuration of an image, including the fields that the client library lacks. */
   public JsonObject config(String name) {
     var image =

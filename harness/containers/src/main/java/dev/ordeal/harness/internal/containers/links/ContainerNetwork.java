@@ -223,8 +223,13 @@ public final class ContainerNetwork implements LinkServer, NameServer {
     }
   }
 
+  /** Returns the labels by which the containers of this cluster are found and removed. */
+  public Map<String, String> labels() {
+    return Labels.ofCluster(id);
+  }
+
   private void add(GenericContainer<?> container, String name, String hostName) {
-    var labels = new HashMap<>(Labels.ofCluster(id));
+    var labels = new HashMap<>(labels());
     labels.put(Labels.NODE, name);
     container.withNetwork(Objects.requireNonNull(network));
     container.withNetworkAliases(hostName);

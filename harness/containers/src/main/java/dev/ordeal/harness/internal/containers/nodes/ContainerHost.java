@@ -18,6 +18,7 @@ import dev.ordeal.harness.internal.AccessMode;
 import dev.ordeal.harness.internal.InParallel;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.agent.Agents;
+import dev.ordeal.harness.internal.containers.engine.ContainerInternals;
 import dev.ordeal.harness.internal.containers.links.ContainerNetwork;
 import dev.ordeal.harness.internal.containers.links.ForwarderCommand;
 import dev.ordeal.harness.internal.containers.sidecars.Sidecars;
@@ -58,6 +59,11 @@ final class ContainerHost extends StartingHost {
 
   private final ContainerRunner runner;
   private final Map<String, NodeContainer> containers = new ConcurrentHashMap<>();
+  private final Map<String, DiskMounts> disks = new ConcurrentHashMap<>();
+
+  /** The paths to which the engine copies files when it creates each node's next container. */
+  private final Map<String, List<String>> copiedFiles = new ConcurrentHashMap<>();
+
   private final Sidecars sidecars = new Sidecars();
   private final InitialFiles initialFiles;
   private final MappedPorts mappedPorts;
@@ -138,11 +144,10 @@ final class ContainerHost extends StartingHost {
     return ((ContainerRunner) spec().inVersion(version).runner()).containers();
   }
 
-  /** A folder with disk faults is mounted from this machine, and needs no copy. */
   @Override
   protected void versionChanged(Node node) {
-    var kept = Optional.of(runner.data()).filter(any -> !has(Option.DISKS));
-    initialFiles.keepDuring(node.name(), () -> container(node).replace(kept));
+    var files = program(node.name()).files().apply(place(node.name(), runner.data())).keySet();
+    initialFiles.keepDuring(node.name(), () -> container(node).replace(runner.data(), files));
   }
 
   @Override
@@ -159,13 +164,22 @@ final class ContainerHost extends StartingHost {
   @Override
   protected void spawn(Node node) {
     clocks.ifPresent(clock -> clock.starting(node.name()));
+    var disk = Optional.ofNullable(disks.get(node.name()));
+    disk.ifPresent(DiskMounts::prepare);
     initialFiles.starting(node.name());
     container(node).start();
+    List<String> copied = copiedFiles.remove(node.name());
+    if (copied != null) {
+      disk.ifPresent(mounts -> mounts.sync(copied));
+    }
   }
 
   private GenericContainer<?> configured(String name) {
     var place = place(name, runner.data());
     var container = Objects.requireNonNull(factories.get(version(name))).apply(place);
+    if (has(Option.DISKS)) {
+      enableFsync(container);
+    }
     var command = program(name).command().apply(place);
     if (!command.isEmpty()) {
       container.setCommand(command.toArray(String[]::new));
@@ -203,11 +217,44 @@ final class ContainerHost extends StartingHost {
     mappedPorts.showIn(container, name);
     network().fleet().provide(container, network().fleet().of(name));
     if (has(Option.DISKS)) {
-      SharedFolder.writable(parts().data().folder(name), runner.data()).into(container);
+      disks.computeIfAbsent(name, _ -> layOutDisk(place)).addTo(container);
     }
     parts().data().withhold(place, files);
     initialFiles.addTo(container, place, runner.isPlain() ? files : Map.of());
+    if (has(Option.DISKS)) {
+      copiedFiles.put(name, ContainerInternals.copiedPaths(container));
+    }
     return container;
+  }
+
+  /**
+   * Testcontainers starts PostgreSQL without fsync, so that a power loss would corrupt it. Any
+   * other command is the user's choice.
+   */
+  private static void enableFsync(GenericContainer<?> container) {
+    if (KnownServer.ofClass(container.getClass()).equals(Optional.of(KnownServer.POSTGRESQL))
+        && List.of(container.getCommandParts()).equals(List.of("postgres", "-c", "fsync=off"))) {
+      container.setCommand("postgres");
+    }
+  }
+
+  /** A plain container uses none of its image's volumes. */
+  private DiskMounts layOutDisk(NodePlace place) {
+    List<String> images =
+        Stream.concat(Stream.of(Versions.INITIAL), spec().versions().stream())
+            .filter(_ -> !runner.isPlain())
+            .map(version -> Objects.requireNonNull(factories.get(version)).apply(place))
+            .map(container -> container.getDockerImageName())
+            .toList();
+    var disk =
+        new DiskMounts(
+            network().fleet().of(place.name()).engine(),
+            network().labels(),
+            parts().data().folder(place.name()),
+            runner.data(),
+            images);
+    parts().data().nest(place.name(), disk.dataFolder());
+    return disk;
   }
 
   private void runAsProcess(CreateContainerCmd command) {

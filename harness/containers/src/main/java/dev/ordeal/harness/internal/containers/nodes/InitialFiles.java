@@ -60,7 +60,7 @@ final class InitialFiles {
         .getOrDefault(node, Map.of())
         .forEach((name, text) -> {
           if (data.given(node).writeOnce(name, text)) {
-            data.folder(node).resolve(name).toFile().setWritable(true, false);
+            data.innerFolder(node).resolve(name).toFile().setWritable(true, false);
           }
         });
   }

@@ -17,8 +17,11 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -157,12 +160,41 @@ final class NodeContainer {
     recreate("erase");
   }
 
-  /** Replaces a container that is down with a new one, which gets a copy of the given folder. */
-  synchronized void replace(Optional<String> kept) {
-    var copy =
-        kept.filter(any -> id() != null).flatMap(folder -> FolderCopy.of(engine, id(), folder));
+  /**
+   * Replaces a container that is down with a new one, which gets a copy of the data folder and of
+   * the anonymous volumes. Other mounts outlive the container, and need no copy.
+   *
+   * @param replaced the files that the new container gets from its version instead
+   */
+  synchronized void replace(String data, Collection<String> replaced) {
+    var copies = new ArrayList<FolderCopy>();
+    var omitted = new ArrayList<String>();
+    InspectContainerResponse old = inspect().orElse(null);
+    if (old != null) {
+      List<String> external = ContainerMounts.external(old.getHostConfig());
+      var folders = new TreeSet<String>();
+      if (external.stream().noneMatch(mount -> ContainerMounts.isWithin(data, mount))) {
+        folders.add(data);
+      }
+      for (var mount : Objects.requireNonNull(old.getMounts())) {
+        folders.add(Objects.requireNonNull(mount.getDestination()).getPath());
+      }
+      folders.removeAll(external);
+      for (String folder : folders) {
+        if (folders.headSet(folder).stream()
+            .noneMatch(up -> ContainerMounts.isWithin(folder, up))) {
+          FolderCopy.of(engine, id(), folder).ifPresent(copies::add);
+        }
+      }
+      omitted.addAll(replaced);
+      for (String mount : external) {
+        if (folders.stream().noneMatch(folder -> ContainerMounts.isWithin(folder, mount))) {
+          omitted.add(mount);
+        }
+      }
+    }
     recreate("replace");
-    copy.ifPresent(folder -> folder.into(container));
+    copies.forEach(copy -> copy.into(container, omitted));
   }
 
   private void recreate(String why) {

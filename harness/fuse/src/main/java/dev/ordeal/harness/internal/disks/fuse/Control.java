@@ -69,6 +69,9 @@ final class Control {
       case "mend" -> {
         return repair(volume, cached);
       }
+      case "written" -> {
+        return Long.toString(volume.bytesWritten());
+      }
       case "evidence" -> {
         return line(volume.counts().evidence());
       }

@@ -32,6 +32,7 @@ final class Volume {
   private final ArrayDeque<NameChange> unsyncedNames = new ArrayDeque<>();
   private final Set<RegularFile> dirty = new LinkedHashSet<>();
   private long changes;
+  private long bytesWritten;
   private long usedPages;
   private long unsyncedWeight;
 
@@ -57,6 +58,11 @@ final class Volume {
 
   Inodes inodes() {
     return inodes;
+  }
+
+  /** Returns how much file data has ever been written. */
+  long bytesWritten() {
+    return bytesWritten;
   }
 
   long capacityPages() {
@@ -217,6 +223,7 @@ final class Volume {
       requireRoom(Math.max(1, missing));
     }
     change(file, new UnsyncedChange.Write(++changes, offset, data));
+    bytesWritten += data.length;
   }
 
   void resize(RegularFile file, long size) throws FileSystemException {
