@@ -8,6 +8,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.reference.ReferenceSystem;
 import dev.ordeal.workloads.Stores;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,7 @@ abstract class TrialReferenceFragments {
     trial
         .on(ring.simulated())
         .workload(Stores.of(ring.client()).linearizable())
+        .faults(Plan.calm())
         .run()
         .assertValid();
   }
