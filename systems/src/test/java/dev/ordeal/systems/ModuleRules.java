@@ -18,6 +18,8 @@ abstract class ModuleRules {
   private static final Set<String> EXPORTED =
       Set.of(
           "checkers.actions.internal",
+          "checkers.internal.audit",
+          "checkers.internal.custom",
           "checkers.internal.events",
           "checkers.internal.experiments",
           "checkers.internal.facts",

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
@@ -40,12 +41,12 @@ public interface Checker {
    * that are named {@code from} in the history are checked as if they were named {@code to}.
    */
   default Checker renaming(String from, String to) {
-    return new ReadingChecker(vocabulary().renaming(from, to), this::judge);
+    return new ReadingChecker(vocabulary().renaming(from, to), this);
   }
 
   /** Returns a checker like this one that ignores the operations of the given functions. */
   default Checker ignoring(String... fs) {
-    return new ReadingChecker(vocabulary().ignoring(fs), this::judge);
+    return new ReadingChecker(vocabulary().ignoring(fs), this);
   }
 
   /**
@@ -55,7 +56,7 @@ public interface Checker {
    * declared formats.
    */
   static Checker reading(Vocabulary vocabulary, Function<Reading, Verdict> judge) {
-    return new ReadingChecker(vocabulary, judge);
+    return new ReadingChecker(vocabulary, judge, CustomCode.isIn(judge));
   }
 
   /**
@@ -64,7 +65,7 @@ public interface Checker {
    * @throws IllegalArgumentException if {@code parts} is empty
    */
   static Checker compose(Map<String, ? extends Checker> parts) {
-    return new Composed(parts);
+    return Composed.of(parts);
   }
 
   /**

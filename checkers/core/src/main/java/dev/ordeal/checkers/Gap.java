@@ -198,11 +198,11 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     FINAL_STATE_UNKNOWN(Category.UNDECIDED, Kind.CHECK, ""),
     /**
-     * Ordeal double-checked a checker's result or your model, and found a contradiction. The bug is
-     * in the model or in Ordeal, not in the system under test.
+     * A checker threw an exception, or Ordeal double-checked it and found a contradiction. The bug
+     * is in the checker, in its model or in Ordeal, not in the system under test.
      *
-     * <p>Fix: If you wrote the model, correct the mistake that the message names. Otherwise, report
-     * a bug in Ordeal, and attach the run's directory.
+     * <p>Fix: If you wrote the checker or the model, correct the mistake that the message names.
+     * Otherwise, report a bug in Ordeal, and attach the run's directory.
      */
     CHECKER_DEFECT(Category.INCOMPLETE, Kind.CHECK, ""),
     /**
@@ -210,8 +210,9 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * accept a broken system too. The message shows one of those changes.
      *
      * <p>Fix: Make the model compare {@code call.output()} whenever {@code call.seen()} is true.
-     * Check that the checker uses the same function names as the generator, and that the client
-     * passes the response to {@code op.ok(...)}.
+     * Check that the checker uses the same function names as the generator, that the client passes
+     * the response to {@code op.ok(...)}, and that reads use the keys that writes use. If the
+     * checker looks only for a value that a correct run never has, waive the finding.
      */
     CHECKER_UNCONFIRMED(Category.MISWIRED, Kind.CHECK, ""),
     /**
@@ -223,16 +224,20 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     CLIENT_DEFECT(Category.MISWIRED, Kind.RUN, ""),
     /**
-     * Calls hung inside the client, so their timeouts say nothing about the system.
+     * Calls got no response after the final heal, but sent nothing to the node either. They hung
+     * inside the client, so their timeouts say nothing about the system.
      *
-     * <p>Fix: Find what the client waits for at the stack frame that the message names.
+     * <p>Fix: Look for a lock, a permit or a pooled connection that the client does not release
+     * after an exception.
      */
-    CLIENT_HUNG(Category.MISWIRED, Kind.RUN, ""),
+    CLIENT_HUNG(Category.MISWIRED, Kind.RECOVERY, ""),
     /**
-     * The workload's generator stopped invoking a function, or ended, before the faults did.
+     * The workload's generator, or one of the generators that it runs side by side, ended before
+     * most of the faults.
      *
      * <p>Fix: Make the generator endless: add {@code .repeat()} to it, and remove {@code
-     * .limit(...)}. The trial stops it.
+     * .limit(...)}. The trial stops it. Put operations that only prepare the load before it, with
+     * {@code a.then(b)}.
      */
     GENERATOR_ENDED(Category.UNEXERCISED, Kind.OPERATION, ""),
     /**

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.internal.names.IgnoredNames;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
@@ -68,10 +69,11 @@ public interface Model<S> {
 
   /**
    * Returns whether this model defines the function. A history with an undefined function gets an
-   * unknown verdict. The default is true.
+   * unknown verdict. The default is true, unless the checker {@linkplain Checker#ignoring ignores}
+   * the function.
    */
   default boolean knows(String f) {
-    return true;
+    return !IgnoredNames.contain(f);
   }
 
   /**

@@ -86,7 +86,7 @@ final class PerKeyModel<S> implements Model<Map<Object, S>> {
     String example = null;
     for (int at : history.invocations().filter(i -> history.process(i) != Op.NEMESIS).toArray()) {
       var call = new Call(history.process(at), history.f(at), history.value(at), false, null);
-      if (history.outcome(at) == Op.Type.FAIL) {
+      if (history.outcome(at) == Op.Type.FAIL || !knows(call.f())) {
         continue;
       }
       if (!functions.computeIfAbsent(key(call), any -> call.f()).equals(call.f())) {

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.vocabulary.Misunderstanding;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Rejections;
@@ -16,7 +17,13 @@ import java.util.function.Function;
  * check expects. The verdict is unknown if an operation cannot be converted. Witnesses show the ops
  * as they were recorded, not as they were converted.
  */
-record ReadingChecker(Vocabulary vocabulary, Function<Reading, Verdict> judge) implements Checker {
+record ReadingChecker(
+    Vocabulary vocabulary, Function<Reading, Verdict> judge, boolean hasCustomCode)
+    implements Checker, CustomCode {
+  /** Creates a checker that gives another one the history as a vocabulary reads it. */
+  ReadingChecker(Vocabulary vocabulary, Checker inner) {
+    this(vocabulary, inner::judge, CustomCode.isIn(inner));
+  }
 
   @Override
   public Verdict check(History history) {

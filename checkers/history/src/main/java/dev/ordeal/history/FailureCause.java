@@ -19,7 +19,9 @@ public enum FailureCause {
   /** The system declined the request: a lock is held, a transaction conflicts, HTTP 4xx. */
   REJECTED("rejected"),
   /** The system responded with an error such as HTTP 5xx, or the client threw another exception. */
-  ERROR("error");
+  ERROR("error"),
+  /** The client's handler has a programming error, such as a {@code NullPointerException}. */
+  CLIENT_DEFECT("client-defect");
 
   private final String key;
 
@@ -37,8 +39,8 @@ public enum FailureCause {
     return Arrays.stream(values()).filter(cause -> cause.key.equals(key)).findFirst();
   }
 
-  /** Returns whether this cause is {@link #REJECTED} or {@link #ERROR}. */
+  /** Returns whether this cause is neither {@link #NOT_SENT} nor {@link #NO_RESPONSE}. */
   public boolean isResponse() {
-    return this == REJECTED || this == ERROR;
+    return this != NOT_SENT && this != NO_RESPONSE;
   }
 }

@@ -207,7 +207,8 @@ final class JsonLineReader {
     return FailureCause.ofKey(key.toString())
         .orElseThrow(() ->
             new MalformedHistoryException(
-                "cause must be not-sent, no-response, rejected or error, but was " + key));
+                "cause must be not-sent, no-response, rejected, error or client-defect, but was "
+                    + key));
   }
 
   private static @Nullable Object required(Map<String, @Nullable Object> fields, String name) {

@@ -14,8 +14,10 @@ import dev.ordeal.harness.generator.Generator;
  * @param connector opens a client for a node
  * @param generator the operations to run while faults are injected
  * @param finalGenerator the operations to run after all faults are healed
- * @param checkerName the name by which {@code recheck} finds the checker for a stored run
- * @param checker checks the history
+ * @param checkerName the name by which {@code recheck} finds the checker for a stored run. The name
+ *     {@code none} declares that the checker is not meant to reject any history
+ * @param checker checks the history. A custom one must reject some changed copy of a valid history,
+ *     or the run is inconclusive
  * @param expected which functions must succeed in which phases; if they do not, the run is
  *     inconclusive
  */

@@ -47,7 +47,7 @@ class ObligationsTest {
   }
 
   private Trial checkedBy(Checker checker) {
-    return Registers.trial(store).workload(Registers.judgedBy(checker));
+    return Registers.trial(store).workload(Registers.scripted(checker));
   }
 
   @Test
@@ -140,7 +140,10 @@ class ObligationsTest {
             .run()
             .assertValid();
     assertThat(recheck(run)).contains("is VALID", "waived:      not-invoked:cas");
-    Run linked = reporting(Evidence.of(List.of(LINK.met("9 bytes")))).run().assertValid();
+    Checker registers = Registers.workload().checker();
+    var link = Evidence.of(List.of(LINK.met("9 bytes")));
+    Workload linking = Registers.judgedBy(history -> registers.check(history).withEvidence(link));
+    Run linked = Registers.trial(store).workload(linking).run().assertValid();
     Files.delete(linked.directory().resolve("facts.json"));
     assertThat(recheck(linked)).contains("is INCONCLUSIVE", "not-measured:link app->db");
   }
@@ -150,7 +153,8 @@ class ObligationsTest {
   void a_recheck_does_not_replace_the_violation_of_a_check_that_it_cannot_repeat()
       throws IOException {
     Checker custom = history -> Verdict.of(List.of(Anomaly.of("odd", "it is odd", history.get(0))));
-    Run run = checkedBy(Checker.compose(Map.of("custom", custom))).run();
+    Workload composed = Registers.judgedBy(Checker.compose(Map.of("custom", custom)));
+    Run run = Registers.trial(store).workload(composed).run();
     assertThat(recheck(run)).contains("is INVALID: odd", "not rechecked: custom", "is the same");
     assertThat(StoredRun.open(run.directory()).text()).contains("is INVALID");
   }

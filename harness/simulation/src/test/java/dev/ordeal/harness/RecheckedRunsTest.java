@@ -20,7 +20,7 @@ class RecheckedRunsTest {
     var isFirst = new AtomicBoolean(true);
     Checker impure =
         history -> isFirst.getAndSet(false) ? Verdict.unknown("no idea") : Verdict.valid();
-    Registers.trial(store).workload(Registers.judgedBy(impure)).run();
+    Registers.trial(store).workload(Registers.scripted(impure)).run();
     assertThatThrownBy(RecheckedRuns::requireAgreement)
         .hasMessageEndingWith("was INCONCLUSIVE [check-undecided], but rechecks as VALID []");
   }

@@ -266,7 +266,7 @@ class SeedsTest {
     var firstRun = new AtomicInteger();
     return trial()
         .workload(
-            Registers.judgedBy(history -> {
+            Registers.scripted(history -> {
               // Counts runs instead of calls, so that a recheck gets the same verdict.
               int run = RunStore.at(store).runs().size();
               firstRun.compareAndSet(0, run);

@@ -28,7 +28,7 @@ class TrialRecheckTest {
   }
 
   private Trial trial(Checker checker) {
-    return Registers.trial(store).workload(Registers.judgedBy(checker));
+    return Registers.trial(store).workload(Registers.scripted(checker));
   }
 
   @Test

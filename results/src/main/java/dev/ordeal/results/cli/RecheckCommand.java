@@ -2,6 +2,7 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.audit.CheckerAudit;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Reading;
 import dev.ordeal.results.StoredRun;
@@ -120,7 +121,10 @@ final class RecheckCommand extends RunArgument implements Callable<Integer> {
           missing.get() + ", so there is nothing to check: restore it, or run the trial again");
     }
     var recheck = new Recheck(run, history);
-    Verdict checked = runner.by(checker, recheck.historyToCheck());
+    Verdict checked =
+        runner.by(
+            CheckerAudit.around(choice.isDefault() ? info.checker() : "", checker),
+            recheck.historyToCheck());
     boolean reusesChecks = choice.isDefault() && missing.isEmpty();
     Verdict verdict = recheck.verdict(reusesChecks ? recheck.completed(checked) : checked);
     if (reusesChecks && recheck.contradictsCustomChecker(verdict)) {

@@ -3,11 +3,13 @@ package dev.ordeal.results.report;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Evidence.NoteKind;
 import dev.ordeal.checkers.Evidence.Tally;
+import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.SuspiciousEndings;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.AnomalyTable;
 import dev.ordeal.checkers.internal.events.FirstStartReport;
 import dev.ordeal.checkers.internal.experiments.Symptom;
+import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
@@ -220,6 +222,10 @@ public final class FailureText {
         .or(() -> suspect.map(one -> one.hint(first, info.cluster().services())))
         .ifPresent(hint -> below.paragraph("hint:        ", hint, HINT_LINES));
     below.paragraph("also:        ", hiddenFirstStart(verdict), 2);
+    VerdictPolicy.findings(verdict).stream()
+        .filter(gap ->
+            gap.cause() == Gap.Cause.CHECKER_DEFECT || gap.cause() == Gap.Cause.CLIENT_DEFECT)
+        .forEach(gap -> below.cause("problem:     ", gap.text()));
     below.paragraph("faults then: ", faults.text(), 2);
     below.paragraph("clients:     ", clients(info, first.witness()), 1);
     below.paragraph("operations:  ", EvidenceText.operations(verdict.evidence()), isBrief ? 1 : 2);

@@ -1,6 +1,6 @@
 package dev.ordeal.results.run;
 
-import java.util.Arrays;
+import dev.ordeal.checkers.internal.custom.Frames;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
@@ -52,8 +52,7 @@ public final class BrokenChecker extends RuntimeException {
   }
 
   private static String where(Throwable cause) {
-    return Arrays.stream(cause.getStackTrace())
-        .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
+    return Frames.outsideJdk(cause.getStackTrace())
         .findFirst()
         .map(frame -> " in " + frame.getClassName() + "." + frame.getMethodName())
         .orElse("");

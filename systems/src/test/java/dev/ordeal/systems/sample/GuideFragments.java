@@ -172,7 +172,10 @@ final class GuideFragments {
   static Generator readsOfNewKeys() {
     Generator end =
         FinalPolls.from(history ->
-            history.clientOps().map(op -> Op.invoke("read", ((List<?>) op.value()).get(0), null)));
+            history
+                .operations()
+                .map(operation -> (List<?>) operation.invoke().value())
+                .map(input -> Op.invoke("read", input.getFirst(), null)));
     return end;
   }
 

@@ -2,9 +2,14 @@ package dev.ordeal.workloads.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.Checker;
+import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.audit.CheckerAudit;
+import dev.ordeal.checkers.internal.custom.Composite;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
+import dev.ordeal.history.History;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.workloads.conformance.Entry.Bug;
@@ -158,10 +163,27 @@ final class Conformance {
     Prepared prepared = prepare(seed, bugs);
     Run run = prepared.trial().run();
     var anomalies = run.verdict().anomalies();
+    if (bugs.isEmpty() && run.outcome() == Outcome.VALID) {
+      assertConfirmed(prepared.workload().checker(), run.history(), prepared.label());
+    }
     delete(run.directory());
     String first = anomalies.isEmpty() ? Entry.INCONCLUSIVE : anomalies.get(0).name();
     return new Result(
         prepared.label(), run.outcome(), first, prepared.testbed().isViolated(), run.text());
+  }
+
+  /**
+   * Trials audit only custom checkers, so each built-in one is audited here as if it were custom.
+   */
+  private static void assertConfirmed(Checker builtIn, History history, String label) {
+    if (builtIn instanceof Composite<?> whole) {
+      whole
+          .parts()
+          .forEach((name, part) -> assertConfirmed((Checker) part, history, label + ", " + name));
+    } else {
+      Verdict audited = CheckerAudit.of(builtIn::check, history, Verdict.valid());
+      assertThat(audited).as(label).isEqualTo(Verdict.valid());
+    }
   }
 
   private static void delete(Path directory) {

@@ -15,9 +15,6 @@ import java.util.List;
  * @param kind whether the checker supports the function
  */
 record FunctionLookup(String f, List<Word> words, Kind kind) {
-  /** The prefix that gives an ignored function a name that no checker knows. */
-  static final String IGNORED = "ignored ";
-
   enum Kind {
     KNOWN,
     /** The function is accepted by a checker that declares no schema for it. */

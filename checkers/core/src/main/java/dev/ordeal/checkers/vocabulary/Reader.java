@@ -135,8 +135,8 @@ final class Reader {
   }
 
   /**
-   * Returns the history in canonical form. Successful operations of ignored functions become failed
-   * ones.
+   * Returns the history in canonical form. All completed operations of ignored functions become
+   * failed ones.
    */
   private History translated() {
     var all = new PackedHistory(new ArenaWriter(), history.size());
@@ -150,7 +150,7 @@ final class Reader {
   private Op translated(Op op) {
     FunctionLookup lookup = reader.lookup(op);
     boolean isIgnored = lookup.kind() == Kind.IGNORED;
-    Type type = isIgnored && op.type() == Type.OK ? Type.FAIL : op.type();
+    Type type = isIgnored && op.type().completes() ? Type.FAIL : op.type();
     Object value = op.value();
     int invocation = op.type() == Type.INVOKE ? op.index() : history.partner(op.index());
     if (type == Type.OK || type == Type.INVOKE && history.outcome(invocation) != Type.FAIL) {

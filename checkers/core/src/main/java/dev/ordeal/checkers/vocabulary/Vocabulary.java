@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.vocabulary;
 
+import dev.ordeal.checkers.internal.names.IgnoredNames;
 import dev.ordeal.checkers.vocabulary.FunctionLookup.Kind;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.Mapping.Trait;
@@ -332,7 +333,7 @@ public final class Vocabulary {
   FunctionLookup lookup(Utterance operation) {
     String f = operation.f();
     if (ignored.contains(f)) {
-      return new FunctionLookup(FunctionLookup.IGNORED + f, List.of(), Kind.IGNORED);
+      return new FunctionLookup(IgnoredNames.of(f), List.of(), Kind.IGNORED);
     }
     String canonical = renamed.getOrDefault(f, f);
     String name =

@@ -9,6 +9,9 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.custom.CustomCode;
+import dev.ordeal.checkers.internal.custom.ModifiedState;
+import dev.ordeal.checkers.internal.custom.Unexplained;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of the model's state
  */
-public final class Linearizable<S> implements Checker {
+public final class Linearizable<S> implements Checker, CustomCode {
   /**
    * The default number of search steps after which the verdict is unknown. If there is a {@link
    * Deadline}, the deadline applies instead of this default. Regardless of the remaining budget,
@@ -150,9 +154,24 @@ public final class Linearizable<S> implements Checker {
             ? model
             : new Independent<>(model.name(), model);
     each = ContinuedClients.of(each, reading.plain());
-    return new Linearizable<>(each, budgetSteps, chosen, isExplained, deadline)
-        .until(Deadline.current())
-        .judge(reading.plain());
+    try {
+      return new Linearizable<>(each, budgetSteps, chosen, isExplained, deadline)
+          .until(Deadline.current())
+          .judge(reading.plain());
+    } catch (ModifiedState modified) {
+      return Verdict.unknown(Gap.Cause.CHECKER_DEFECT, String.valueOf(modified.getMessage()));
+    }
+  }
+
+  /**
+   * Returns whether the model is not one of Ordeal's.
+   *
+   * @hidden
+   */
+  @API(status = API.Status.INTERNAL)
+  @Override
+  public boolean hasCustomCode() {
+    return isCustom(model);
   }
 
   /** Captures the deadline, because the search may run on other threads. */
@@ -304,7 +323,7 @@ public final class Linearizable<S> implements Checker {
       stats.put("undecided-keys", undecided);
     }
     var violations = new Violations(history, model, isOpaque(), deadline, stats);
-    return isExplained
+    return isExplained && !Unexplained.isRunning()
         ? violations.explained(
             refuted, part -> stages().search(part.key(), part.problem(), budgetSteps))
         : violations.unexplained(refuted.get(0));

@@ -7,8 +7,9 @@ import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.Step;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.custom.ModifiedState;
+import dev.ordeal.checkers.internal.custom.StateSnapshot;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * order of the history, and those that are illegal there are skipped.
  */
 final class ModelMistakes<S> {
-  /** Bounds the cost, because each call prints its state. */
+  /** Bounds the cost, because each call takes a snapshot of its state. */
   private static final int CALLS_PER_FUNCTION = 100;
 
   private final Model<S> model;
@@ -84,9 +85,9 @@ final class ModelMistakes<S> {
   /** Advances the state if the call is legal, and returns the mistake that it shows, if any. */
   private @Nullable String apply(Call call) {
     S before = state;
-    String text = text(before);
+    String snapshot = StateSnapshot.of(before);
     Step<S> step = step(before, call);
-    if (!text.equals(text(before))) {
+    if (!snapshot.equals(StateSnapshot.of(before))) {
       return "modifies its state in " + call.f() + ": return a modified copy instead";
     }
     if (step instanceof To<S> to) {
@@ -112,6 +113,8 @@ final class ModelMistakes<S> {
   private @Nullable Step<S> step(S from, Call call) {
     try {
       return model.step(from, call);
+    } catch (ModifiedState modified) {
+      throw modified;
     } catch (RuntimeException notInThisState) {
       return null;
     }
@@ -133,9 +136,5 @@ final class ModelMistakes<S> {
       return copy;
     }
     return value;
-  }
-
-  private static <S> String text(S state) {
-    return Objects.hashCode(state) + Arrays.deepToString(new Object[] {state});
   }
 }

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.linearizable;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.Step;
@@ -14,9 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the common mistakes in a custom model give neither a false pass nor a false alarm. */
 class ModelMistakesTest {
@@ -25,7 +27,11 @@ class ModelMistakesTest {
   private static final String READ_5 = "p1 invoke read [1 nil]; p1 ok read [1 5];";
 
   private static Verdict check(Model<?> model, String history) {
-    return Linearizable.of(model).check(History.parse(history.replace(';', '\n')));
+    return Linearizable.of(model).check(parse(history));
+  }
+
+  private static History parse(String history) {
+    return History.parse(history.replace(';', '\n'));
   }
 
   private static void assertUnknown(Verdict verdict, String advice) {
@@ -51,11 +57,42 @@ class ModelMistakesTest {
   }
 
   @Test
-  void a_modified_initial_state_is_an_error() {
+  void a_modified_initial_state_is_unknown() {
     var model = Model.of("m", new HashSet<>(), c -> c.inputAt(0), ModelMistakesTest::mutating);
-    assertThatIllegalStateException()
-        .isThrownBy(() -> check(model, WRITE + "p1 invoke read [2 nil]; p1 ok read [2 5]"))
-        .withMessageContaining("return a modified copy");
+    assertUnknown(
+        check(model, WRITE + "p1 invoke read [2 nil]; p1 ok read [2 5]"), "return a modified copy");
+  }
+
+  private static final class Cell {
+    @Nullable Object value;
+  }
+
+  private record Cells(List<Cell> all) {}
+
+  @Test
+  void a_modified_object_without_a_text_is_found_within_a_later_state() {
+    Model<Cells> model =
+        Model.of(
+            "m",
+            new Cells(List.of()),
+            (before, call) -> {
+              Cells cells = before.all().isEmpty() ? new Cells(List.of(new Cell())) : before;
+              cells.all().getFirst().value = call.inputAt(1);
+              return Step.to(cells);
+            });
+    assertUnknown(check(model, WRITE + WRITE.replace('5', '6')), "modifies its state in write");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"p2 invoke ping; ", "p2 invoke ping; p2 info ping; "})
+  void an_ignored_function_never_reaches_the_model(String ping) {
+    var model = Model.of("m", null, call -> call.inputAt(0), ModelMistakesTest::register);
+    Checker checker = Linearizable.of(model).ignoring("ping");
+    String read = "p1 invoke read [1 nil]; p1 ok read [1 %d]";
+    assertThat(checker.check(parse(ping + WRITE + read.formatted(5))).validity())
+        .isEqualTo(Verdict.Validity.VALID);
+    assertThat(checker.check(parse(ping + WRITE + read.formatted(6))).validity())
+        .isEqualTo(Verdict.Validity.INVALID);
   }
 
   @Test

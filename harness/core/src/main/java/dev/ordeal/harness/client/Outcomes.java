@@ -51,6 +51,10 @@ import org.jspecify.annotations.Nullable;
  * exception's cause is looked up, and so on. An exception without an entry means {@code info},
  * which never causes a false alarm.
  *
+ * <p>An exception that indicates a programming error, such as a {@link NullPointerException} or an
+ * {@link IllegalArgumentException}, also makes the run inconclusive. If your library throws such an
+ * exception by design, list its class with {@link #fail} or {@link #info}.
+ *
  * <p>{@link #standard} has these entries, based on the documentation of the classes:
  *
  * <table>
@@ -192,10 +196,19 @@ public final class Outcomes {
     if (what instanceof ClientContractException broken) {
       throw broken;
     }
-    var why = ThrownText.of(what);
-    boolean isFail = isFail(thrown);
-    var cause = ThrownCause.of(thrown).orElse(isFail ? FailureCause.REJECTED : FailureCause.ERROR);
+    var known =
+        ThrownCause.of(thrown).filter(cause -> cause != FailureCause.CLIENT_DEFECT || !lists(what));
+    // A handler that has failed after its request says nothing about that request's effect.
+    boolean isFail = !known.equals(Optional.of(FailureCause.CLIENT_DEFECT)) && isFail(thrown);
+    var cause = known.orElse(isFail ? FailureCause.REJECTED : FailureCause.ERROR);
+    var why = ThrownText.of(what, cause);
     return isFail || reads.contains(op.f()) ? op.fail(cause, why) : op.info(cause, why);
+  }
+
+  /** An entry for a superclass such as {@code Exception} does not excuse a programming error. */
+  private boolean lists(Throwable defect) {
+    return rules.keySet().stream()
+        .anyMatch(kind -> kind.isInstance(defect) && ThrownCause.isDefect(kind));
   }
 
   /** Returns whether the exception proves that the operation did not take effect. */

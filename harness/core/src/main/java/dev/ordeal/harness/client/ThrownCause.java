@@ -12,9 +12,11 @@ import java.nio.channels.UnresolvedAddressException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.ConcurrentModificationException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
@@ -44,11 +46,29 @@ public final class ThrownCause {
   private static final List<Class<?>> NO_RESPONSE =
       List.of(IOException.class, TimeoutException.class, InterruptedException.class);
 
+  /** These are thrown by a mistake in a program, and do not describe a state of the system. */
+  private static final List<Class<?>> DEFECTS =
+      List.of(
+          NullPointerException.class,
+          ClassCastException.class,
+          IndexOutOfBoundsException.class,
+          IllegalArgumentException.class,
+          NoSuchElementException.class,
+          UnsupportedOperationException.class,
+          ArithmeticException.class,
+          ConcurrentModificationException.class,
+          MatchException.class,
+          AssertionError.class,
+          LinkageError.class);
+
   private static final Set<String> AFTER_SENDING = Set.of("parseHTTP", "followRedirect");
 
   private ThrownCause() {}
 
-  /** Returns the cause, or empty if the exception chain shows no network or RPC failure. */
+  /**
+   * Returns the cause, or empty if the exception chain shows no network or RPC failure, and no
+   * programming error.
+   */
   public static Optional<FailureCause> of(Throwable thrown) {
     if (thrown instanceof RpcException alone && alone.getCause() == null) {
       return Optional.of(alone.failureCause());
@@ -66,9 +86,17 @@ public final class ThrownCause {
             wasSentEarlier(chain) ? FailureCause.NO_RESPONSE : FailureCause.NOT_SENT);
       }
     }
-    return chain.stream().anyMatch(link -> isOneOf(NO_RESPONSE, link))
-        ? Optional.of(FailureCause.NO_RESPONSE)
+    if (chain.stream().anyMatch(link -> isOneOf(NO_RESPONSE, link))) {
+      return Optional.of(FailureCause.NO_RESPONSE);
+    }
+    return isDefect(ThrownText.unwrapped(thrown).getClass())
+        ? Optional.of(FailureCause.CLIENT_DEFECT)
         : Optional.empty();
+  }
+
+  /** Returns whether an exception of this class indicates a programming error. */
+  static boolean isDefect(Class<?> kind) {
+    return DEFECTS.stream().anyMatch(defect -> defect.isAssignableFrom(kind));
   }
 
   /** Returns whether this exception, regardless of its causes, was thrown while connecting. */

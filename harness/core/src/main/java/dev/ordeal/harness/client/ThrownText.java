@@ -1,6 +1,9 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.checkers.internal.custom.Frames;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.results.internal.secrets.Secrets;
+import java.net.URL;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import org.apiguardian.api.API;
@@ -12,6 +15,8 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.INTERNAL)
 public final class ThrownText {
+
+  private static final String CALLED_BY_HANDLERS = "dev\\.ordeal\\.(history|harness\\.client)\\..*";
 
   private ThrownText() {}
 
@@ -26,6 +31,33 @@ public final class ThrownText {
       return kind;
     }
     return Secrets.redact(thrown instanceof RpcException ? message : kind + ": " + message);
+  }
+
+  /** Returns that text, which for a programming error ends with the place of the mistake. */
+  public static String of(Throwable thrown, FailureCause cause) {
+    if (cause != FailureCause.CLIENT_DEFECT || thrown instanceof RpcException) {
+      return of(thrown);
+    }
+    var frames =
+        Frames.outsideJdk(thrown.getStackTrace())
+            .filter(frame -> !frame.getClassName().matches(CALLED_BY_HANDLERS))
+            .toList();
+    return frames.stream()
+        .filter(ThrownText::isOfProject)
+        .findFirst()
+        .or(() -> frames.stream().findFirst())
+        .map(frame -> of(thrown) + " at " + Frames.text(frame))
+        .orElse(of(thrown));
+  }
+
+  /** Build tools load a project's own classes from a directory, and its libraries from jars. */
+  private static boolean isOfProject(StackTraceElement frame) {
+    var loader = Thread.currentThread().getContextClassLoader();
+    URL file =
+        loader == null
+            ? null
+            : loader.getResource(frame.getClassName().replace('.', '/') + ".class");
+    return file != null && file.getProtocol().equals("file");
   }
 
   /** Returns the exception without the wrappers that futures add. */

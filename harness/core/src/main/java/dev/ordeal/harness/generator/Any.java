@@ -1,5 +1,6 @@
 package dev.ordeal.harness.generator;
 
+import dev.ordeal.harness.internal.PartFunctions;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,11 @@ import org.jspecify.annotations.Nullable;
  * has the earliest scheduled time. Ties are broken at random. Operations that had to wait for a
  * busy process are therefore still emitted in their scheduled order.
  */
-record Any(List<Generator> parts, long count) implements Generator {
+record Any(List<Generator> parts, PartFunctions functions, long count) implements Generator {
+
+  static Any of(List<Generator> parts) {
+    return new Any(parts, PartFunctions.none(parts.size()), 0);
+  }
 
   @Override
   public Next next(Context context) {
@@ -31,7 +36,7 @@ record Any(List<Generator> parts, long count) implements Generator {
         after.set(i, updated);
       }
     }
-    return after == null ? this : new Any(after, count);
+    return after == null ? this : new Any(after, functions, count);
   }
 
   /** One round of polling all parts. */
@@ -83,11 +88,17 @@ record Any(List<Generator> parts, long count) implements Generator {
       if (over) {
         return Nothing.EXHAUSTED;
       }
+      for (int at = 0; at < after.size(); at++) {
+        if (after.get(at) == Nothing.INSTANCE) {
+          functions.reportEnded(at);
+        }
+      }
       if (chosen == null) {
-        return new Pending(wake, new Any(after, count));
+        return new Pending(wake, new Any(after, functions, count));
       }
       after.set(chosenAt, chosen.rest());
-      return new Emit(chosen.op(), new Any(after, count + 1));
+      return new Emit(
+          chosen.op(), new Any(after, functions.with(chosenAt, chosen.op().f()), count + 1));
     }
   }
 }

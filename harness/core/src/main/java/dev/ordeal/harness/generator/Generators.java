@@ -106,7 +106,7 @@ public final class Generators {
    * always emits the one with the earliest scheduled time.
    */
   public static Generator any(Generator... parts) {
-    return new Any(List.of(parts), 0);
+    return Any.of(List.of(parts));
   }
 
   /**
@@ -201,7 +201,7 @@ public final class Generators {
      * runs this generator and the reserved ones concurrently, each on its own processes.
      */
     public Generator rest(Generator generator) {
-      return new Any(with(Integer.MAX_VALUE, generator).parts, 0);
+      return Any.of(with(Integer.MAX_VALUE, generator).parts);
     }
 
     private Reserved with(int to, Generator generator) {

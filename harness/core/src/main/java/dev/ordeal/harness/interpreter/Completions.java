@@ -37,7 +37,7 @@ final class Completions {
     var failureCause = ThrownCause.of(cause).orElse(FailureCause.ERROR);
     return cause instanceof RpcException rpc && rpc.definite()
         ? op.fail(failureCause, text(rpc))
-        : op.info(failureCause, text(cause));
+        : op.info(failureCause, ThrownText.of(cause, failureCause));
   }
 
   /** Formats an exception as one line. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.io.EOFException;
 import java.io.IOException;
@@ -61,6 +62,23 @@ class OutcomesTest {
         new EOFException(),
         new IllegalStateException("a bug"),
         new RpcException(false, ErrorCodes.CRASH, "lost"));
+  }
+
+  @Test
+  void a_programming_error_is_indeterminate_whatever_a_general_entry_says() {
+    for (var table :
+        List.of(Outcomes.standard().failByDefault(), Outcomes.standard().fail(Exception.class))) {
+      Op completion = table.completion(WRITE, new ClassCastException("no list"));
+      assertThat(completion.type()).isEqualTo(Op.Type.INFO);
+      assertThat(completion.cause()).isEqualTo(FailureCause.CLIENT_DEFECT);
+    }
+  }
+
+  @Test
+  void a_listed_exception_is_no_programming_error() {
+    var table = Outcomes.standard().fail(IllegalArgumentException.class);
+    assertThat(table.completion(WRITE, new NumberFormatException()).cause())
+        .isEqualTo(FailureCause.REJECTED);
   }
 
   @ParameterizedTest

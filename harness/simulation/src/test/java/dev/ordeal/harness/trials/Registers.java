@@ -7,6 +7,7 @@ import static dev.ordeal.harness.generator.Generators.mix;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Checkers;
+import dev.ordeal.checkers.internal.audit.CheckerAudit;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.Workload;
 import dev.ordeal.harness.client.Client;
@@ -46,18 +47,27 @@ public final class Registers {
 
   /** Returns a workload with these clients and generators that is checked for linearizability. */
   public static Workload workload(Client.Connector connector, Generator main, Generator end) {
-    return workload(connector, main, end, Checkers.named(CHECKER).orElseThrow());
+    return workload(connector, main, end, CHECKER, Checkers.named(CHECKER).orElseThrow());
   }
 
   /** Returns the default register workload with this checker. */
   public static Workload judgedBy(Checker checker) {
+    return judgedBy(CHECKER, checker);
+  }
+
+  /** Returns a workload whose checker ignores the history, and returns the verdict of a test. */
+  public static Workload scripted(Checker script) {
+    return judgedBy(CheckerAudit.NONE, script);
+  }
+
+  private static Workload judgedBy(String name, Checker checker) {
     var connector = RpcClient.connector(Duration.ofMillis(50));
-    return workload(connector, operations(), allClientsRead(), checker);
+    return workload(connector, operations(), allClientsRead(), name, checker);
   }
 
   private static Workload workload(
-      Client.Connector connector, Generator main, Generator end, Checker checker) {
-    return new Workload("register", connector, main, end, CHECKER, checker);
+      Client.Connector connector, Generator main, Generator end, String name, Checker checker) {
+    return new Workload("register", connector, main, end, name, checker);
   }
 
   /** Returns a generator of endless reads and writes, 5 ms apart on average. */

@@ -34,7 +34,7 @@ class CheckerNameTest {
 
   @Test
   void the_built_in_checker_may_agree_with_it() {
-    assertThat(recheck(run(history -> Verdict.valid()))).isZero();
+    assertThat(recheck(run(Registers.workload().checker()::check))).isZero();
   }
 
   private Path run(Checker own) {

@@ -30,6 +30,10 @@ final class CheckRule {
   static Verdict addedTo(Verdict verdict, Waivers waivers) {
     var rule = new CheckRule(waivers);
     rule.visit("", verdict);
+    // A part that cannot fail has checked nothing.
+    verdict.evidence().obligations().stream()
+        .filter(own -> own.status() == Obligation.Status.NOT_APPLICABLE)
+        .forEach(own -> rule.obligations.removeIf(met -> met.name().equals(own.name())));
     return Finding.replacedIn(verdict, rule.findings, verdict.evidence().obligations())
         .withEvidence(Evidence.of(rule.obligations));
   }

@@ -13,9 +13,11 @@ import dev.ordeal.checkers.internal.NodeAssertions;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.rules.AvailabilityRule;
 import dev.ordeal.checkers.internal.rules.BypassedNodes;
+import dev.ordeal.checkers.internal.rules.ClientRule;
 import dev.ordeal.checkers.internal.rules.Doubt;
 import dev.ordeal.checkers.internal.rules.FailedRestarts;
 import dev.ordeal.checkers.internal.rules.FirstStartRule;
+import dev.ordeal.checkers.internal.rules.GeneratorRule;
 import dev.ordeal.checkers.internal.rules.Holders;
 import dev.ordeal.checkers.internal.rules.ImportRule;
 import dev.ordeal.checkers.internal.rules.LinkRule;
@@ -52,6 +54,7 @@ public final class Judge {
   /** The rules that meet obligations, or find out why they are unmet. */
   private static final List<Function<RunFacts, Evidence>> COVERAGE =
       List.of(
+          GeneratorRule::check,
           StepRule::check,
           RunEvidence::planned,
           PlanRule::check,
@@ -78,8 +81,10 @@ public final class Judge {
     var interruption = facts.recorded().interruption();
     var waivers = new Waivers(interruption.isPresent() ? List.of() : facts.recorded().waivers());
     Ruling redirects = RedirectRule.check(checked, facts.timeline());
+    Ruling clients = ClientRule.check(facts);
     Verdict verdict =
         CheckRule.addedTo(checked, waivers)
+            .withEvidence(clients.found().evidence())
             .withEvidence(redirects.found().evidence())
             .withEvidence(coverage(facts));
     for (var rule : NODES) {
@@ -90,6 +95,7 @@ public final class Judge {
     var doubts = new ArrayList<>(redirects.doubts());
     doubts.addAll(SilenceRule.doubts(verdict.anomalies(), facts));
     doubts.addAll(hangs.doubts());
+    doubts.addAll(clients.doubts());
     verdict = weigh(new Ruling(hangs.found(), doubts), waivers);
     if (interruption.isPresent()) {
       verdict = interrupted(verdict, interruption.get());

@@ -34,6 +34,7 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
           Cause.NOT_INVOKED,
           Cause.NO_SUCCESS,
           Cause.LINK_UNMEASURED,
+          Cause.CHECKER_UNCONFIRMED,
           Cause.CHECKER_REQUIREMENT);
 
   /** These follow from any violation that ends a session, unless they name a node that failed. */

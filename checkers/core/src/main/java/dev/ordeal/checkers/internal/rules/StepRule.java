@@ -13,6 +13,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.events.RunEvent.AgendaEnd;
 import dev.ordeal.checkers.internal.events.RunEvent.Release;
 import dev.ordeal.checkers.internal.events.RunEvent.Unrecovered;
+import dev.ordeal.checkers.internal.facts.LoadEnd;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.RecordedStep;
@@ -57,9 +58,13 @@ public final class StepRule {
       notes.addAll(omitted(end.omitted()));
     }
     Events.all(history, Unrecovered.class)
+        .filter(mark -> !LoadEnd.in(facts.recorded()).isBefore(mark.op().index()))
         .flatMap(one -> history.completion(one.op()).stream())
         .forEach(done -> gaps.add(unrecovered(done.time(), facts)));
-    if (open > 0 && gaps.isEmpty()) {
+    // GeneratorRule reports a check that could not pass because the load had ended.
+    if (open > 0
+        && gaps.isEmpty()
+        && Events.next(history, 0, Unrecovered.class) == history.size()) {
       gaps.add(hasEndedEarly(history) ? ENDED_AT_CHECK : OUT_OF_TIME);
     }
     Events.all(history, RunEvent.Missed.class)

@@ -53,7 +53,7 @@ final class HttpProcess implements Client {
     }
     var ignored = log.notFound().filter(response -> !response.wasInspected());
     if (ignored.isPresent()) {
-      throw unhandled(ignored.get(), "ignored it", log);
+      throw unhandled(ignored.get(), FailureCause.ERROR, "ignored it", log);
     }
     return result;
   }
@@ -64,7 +64,11 @@ final class HttpProcess implements Client {
     }
     var notFound = log.notFound();
     if (thrown instanceof RuntimeException && notFound.isPresent()) {
-      return unhandled(notFound.get(), "threw " + ThrownText.of(thrown), log);
+      var cause =
+          ThrownCause.of(thrown)
+              .filter(FailureCause.CLIENT_DEFECT::equals)
+              .orElse(FailureCause.ERROR);
+      return unhandled(notFound.get(), cause, "threw " + ThrownText.of(thrown, cause), log);
     }
     // Outcomes would record a refused connection of another library as a failure.
     boolean isUnsent = ThrownCause.of(thrown).filter(FailureCause.NOT_SENT::equals).isPresent();
@@ -75,14 +79,15 @@ final class HttpProcess implements Client {
 
   private static RpcException indeterminate(Exception thrown, int code) {
     var cause = OperationLog.afterSending(ThrownCause.of(thrown).orElse(FailureCause.ERROR));
-    return new RpcException(false, code, cause, ThrownText.of(thrown) + EARLIER);
+    return new RpcException(false, code, cause, ThrownText.of(thrown, cause) + EARLIER);
   }
 
-  private static RpcException unhandled(HttpAnswer notFound, String reaction, OperationLog log) {
+  private static RpcException unhandled(
+      HttpAnswer notFound, FailureCause cause, String reaction, OperationLog log) {
     return new RpcException(
         !log.mayHaveChanged(),
         notFound.status(),
-        FailureCause.ERROR,
+        cause,
         "%s, and the client %s; return null for missing data, or lost data goes unnoticed"
             .formatted(notFound.describe(), reaction));
   }

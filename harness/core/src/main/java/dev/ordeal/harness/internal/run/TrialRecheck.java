@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.run;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
+import dev.ordeal.checkers.internal.audit.CheckerAudit;
 import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.Execution;
@@ -36,7 +37,8 @@ public final class TrialRecheck {
     } else if (run.missing().isPresent()) {
       throw new IllegalArgumentException(setting + " cannot be rechecked: " + run.missing().get());
     }
-    Checker checker = settings.workload().checker();
+    Checker checker =
+        CheckerAudit.around(settings.workload().checkerName(), settings.workload().checker());
     var recheck =
         new RunRecheck(
             run,

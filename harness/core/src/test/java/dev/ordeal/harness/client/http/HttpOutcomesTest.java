@@ -27,6 +27,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -94,6 +95,19 @@ class HttpOutcomesTest {
       assertThat(read.type()).isEqualTo(FAIL);
       assertThat(read.error()).asString().contains("GET /kv/7: 404");
     }
+  }
+
+  @Test
+  void a_programming_error_after_a_request_keeps_its_cause() throws Exception {
+    Function<HttpSession, Client> reader =
+        http -> op -> op.ok(Objects.requireNonNull(http.get("/kv/7").send().value()));
+    assertThat(readAfterWrite("/kv/7", NOT_FOUND, reader).cause())
+        .isEqualTo(FailureCause.CLIENT_DEFECT);
+    Function<HttpSession, Client> writer =
+        http -> op -> op.ok(Long.valueOf(http.post("/x").send().text()));
+    Op write = run(HTTP, WRITE, writer, respond(200, "done"));
+    assertThat(write.type()).isEqualTo(INFO);
+    assertThat(write.cause()).isEqualTo(FailureCause.CLIENT_DEFECT);
   }
 
   @Test

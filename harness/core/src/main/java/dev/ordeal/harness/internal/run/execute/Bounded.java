@@ -1,5 +1,6 @@
 package dev.ordeal.harness.internal.run.execute;
 
+import dev.ordeal.checkers.internal.custom.Frames;
 import dev.ordeal.harness.internal.OwnTime;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
@@ -151,23 +152,11 @@ public final class Bounded {
   /** Returns the innermost stack frame of a thread that does not belong to the JDK. */
   public static String place(Thread thread) {
     var stack = thread.getStackTrace();
-    return Arrays.stream(stack)
-        .filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*"))
+    return Frames.outsideJdk(stack)
         .findFirst()
         .or(() -> Arrays.stream(stack).findFirst())
-        .map(Bounded::text)
+        .map(Frames::text)
         .orElse("an unknown location");
-  }
-
-  private static String text(StackTraceElement frame) {
-    return frame.getClassName()
-        + "."
-        + frame.getMethodName()
-        + "("
-        + frame.getFileName()
-        + ":"
-        + frame.getLineNumber()
-        + ")";
   }
 
   static String text(Duration bound) {

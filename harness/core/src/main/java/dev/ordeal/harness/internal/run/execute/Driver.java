@@ -12,6 +12,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.ReportFirstStart;
 import dev.ordeal.checkers.internal.events.RunEvent.ReportNodes;
 import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.checkers.internal.facts.Inventory;
+import dev.ordeal.checkers.internal.facts.LoadEnd;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.Nemesis;
@@ -74,6 +75,7 @@ final class Driver {
   private final Cluster cluster;
   private final Nemesis nemesis;
   private final HistoryBuilder history = History.builder();
+  private final LoadWatch load = new LoadWatch(history);
   private final List<String> problems = new ArrayList<>();
   private final MachineLoss machines;
   private final NodeWatch nodes;
@@ -189,7 +191,8 @@ final class Driver {
     FinalHeal heal = FinalPhases.settings(settings, cluster);
     var checks = new StepChecks(settings, history, heal, nodes, cluster);
     var main =
-        new StepGate(new MainPhase(settings, cluster, history).generator(), checks, releases);
+        new StepGate(
+            new MainPhase(settings, cluster, history, load).generator(), checks, releases, load);
     // Heal before waiting for operations in flight: no fault may outlast the trial's time.
     Generator healing = Healing.awaited(new HealAll(Optional.of(heal)));
     Generator ending = Generators.sequence(healing, AfterLoad.of(settings, history));
@@ -247,6 +250,11 @@ final class Driver {
     if (!findings.equals(NodeReport.EMPTY)) {
       interpreter.run(Healing.awaited(new ReportNodes()));
     }
+  }
+
+  /** Returns whether the workload's generator ended by itself. */
+  LoadEnd loadEnd() {
+    return load.end();
   }
 
   /** Returns whether the history has every crash of a node. */

@@ -67,7 +67,7 @@ public final class Executor {
         links.record(event);
         session.ifPresent(one -> one.record(event));
       });
-      facts = measured(facts, links, driver.history());
+      facts = measured(driver.loadEnd().addedTo(facts), links, driver.history());
       if (session.isPresent()) {
         facts = session.get().addedTo(driver.withQueries(facts));
       } else if (nemesis instanceof NestedLists plan) {

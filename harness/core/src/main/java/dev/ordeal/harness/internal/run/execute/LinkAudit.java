@@ -166,6 +166,16 @@ final class LinkAudit implements AutoCloseable {
 
   /** Returns the facts with the measurements of a run that has reached its end. */
   RecordedFacts addedTo(RecordedFacts facts, History history) throws InterruptedException {
+    RecordedFacts ofLinks = withLinks(facts, history);
+    return cluster
+        .capability(Traffic.class)
+        .filter(_ -> cluster.capability(VirtualTime.class).isEmpty())
+        .map(traffic -> new ClientTraffic(traffic, origin).unsentIn(history).addedTo(ofLinks))
+        .orElse(ofLinks);
+  }
+
+  private RecordedFacts withLinks(RecordedFacts facts, History history)
+      throws InterruptedException {
     var traffic = cluster.capability(Traffic.class);
     List<Link> custom = customLinks();
     if (!isNeeded && !isSampled && custom.isEmpty()) {

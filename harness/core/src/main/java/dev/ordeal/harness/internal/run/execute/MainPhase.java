@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The phase in which the load and the faults run together. */
-record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history) {
+record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history, LoadWatch watch) {
   /**
    * A list of experiments keeps its own time once an operation has succeeded, and waits this long
    * for that.
@@ -34,7 +34,7 @@ record MainPhase(TrialSettings settings, Cluster cluster, HistoryBuilder history
   Generator generator() {
     boolean isList = settings.session().isPresent();
     Generator own = settings.workload().generator();
-    var load = WatchesFaults.like(own, settings.load().applyTo(own)).onClients();
+    var load = WatchesFaults.like(own, watch.watch(settings.load().applyTo(own))).onClients();
     var deadline =
         new LoadDeadline(
             isList ? Collections.max(List.of(settings.time(), FIRST_SUCCESS)) : settings.time(),

@@ -54,6 +54,7 @@ final class StepGate implements Generator {
 
   private final StepChecks checks;
   private final Releases releases;
+  private final LoadWatch load;
   private final LoadPause pause = new LoadPause();
   private Generator work;
   private Stage stage = Stage.OPEN;
@@ -74,7 +75,8 @@ final class StepGate implements Generator {
 
   private Optional<FinalWindow> finalPhase = Optional.empty();
 
-  StepGate(Generator work, StepChecks checks, Releases releases) {
+  StepGate(Generator work, StepChecks checks, Releases releases, LoadWatch load) {
+    this.load = load;
     this.releases = releases;
     this.work = work;
     this.checks = checks;
@@ -198,8 +200,12 @@ final class StepGate implements Generator {
     } else if (next instanceof Pending pending
         && running.check().needsLoad()
         && !running.isComplete()) {
-      return advanced(
-          work.next(freeing(context.free().clients(), context)), context, pending.wake());
+      Next operation = work.next(freeing(context.free().clients(), context));
+      boolean waitsInVain =
+          load.hasEnded()
+              && !running.check().hasPassed()
+              && context.free().size() == context.processes().size();
+      return waitsInVain ? giveUp(context) : advanced(operation, context, pending.wake());
     }
     return next.withRest(any -> this);
   }

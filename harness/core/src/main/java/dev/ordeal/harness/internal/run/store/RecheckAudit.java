@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.run.store;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.audit.CheckerAudit;
 import dev.ordeal.results.Deadlines;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.recheck.Recheck;
@@ -37,7 +38,7 @@ public final class RecheckAudit {
       Path directory, Verdict verdict, Checker own) {
     try {
       StoredRun run = StoredRun.open(directory);
-      if (hasGivenUp(verdict) || run.missing().isPresent()) {
+      if (hasGivenUp(verdict) || hasDefect(verdict) || run.missing().isPresent()) {
         return Optional.empty();
       }
       var recheck = new Recheck(run, run.history());
@@ -46,7 +47,8 @@ public final class RecheckAudit {
           run.info().options().containsKey(Recheck.CUSTOM_CHECKER)
               ? own
               : Recheck.checkerOf(run.info()).orElse(own);
-      Verdict checked = Deadlines.in(Deadlines.STANDARD).judge(checker, recheck.historyToCheck());
+      Checker audited = CheckerAudit.around(run.info().checker(), checker);
+      Verdict checked = Deadlines.in(Deadlines.STANDARD).judge(audited, recheck.historyToCheck());
       Verdict again = recheck.verdict(recheck.completed(checked));
       return hasGivenUp(again) || summary(again).equals(summary(verdict))
           ? Optional.empty()
@@ -64,6 +66,12 @@ public final class RecheckAudit {
     return verdict.evidence().causes().stream()
             .anyMatch(gap -> gap.cause() == Gap.Cause.CHECK_GAVE_UP)
         || verdict.parts().values().stream().anyMatch(RecheckAudit::hasGivenUp);
+  }
+
+  /** A checker with a defect may throw, or may not be a function of the history. */
+  private static boolean hasDefect(Verdict verdict) {
+    return verdict.evidence().causes().stream()
+        .anyMatch(gap -> gap.cause() == Gap.Cause.CHECKER_DEFECT);
   }
 
   private static String summary(Verdict verdict) {

@@ -50,7 +50,7 @@ class RerunsTest {
 
     private Trial firstly(Verdict verdict) {
       return Registers.trial(store)
-          .workload(Registers.judgedBy(history -> isRerun ? Verdict.valid() : verdict));
+          .workload(Registers.scripted(history -> isRerun ? Verdict.valid() : verdict));
     }
   }
 

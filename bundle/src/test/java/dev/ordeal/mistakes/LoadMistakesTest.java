@@ -1,0 +1,79 @@
+package dev.ordeal.mistakes;
+
+import static dev.ordeal.mistakes.Store.CORRECT;
+import static dev.ordeal.mistakes.Store.FORGETFUL;
+import static dev.ordeal.mistakes.Store.READS;
+import static dev.ordeal.mistakes.Store.WRITES;
+import static dev.ordeal.mistakes.Verdicts.assertFinding;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.harness.Run;
+import dev.ordeal.harness.Trial;
+import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.junit.OrdealExtension;
+import dev.ordeal.history.Op;
+import dev.ordeal.nemesis.Plan;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** No mistake in a generator or a handler passes a broken system. */
+@ExtendWith(OrdealExtension.class)
+class LoadMistakesTest {
+  private static final Generator ONE_READ = Generators.once(Op.invoke("read", 0, null));
+
+  @SuppressWarnings("NullAway")
+  private static Object pair(Object key, @Nullable Object value) {
+    return List.of(key, value);
+  }
+
+  @Test
+  void a_handler_that_throws_for_a_missing_value_is_named_with_its_frame(Trial trial) {
+    assertFinding(
+        FORGETFUL.returning(LoadMistakesTest::pair).trial(trial).run(),
+        "client-defect:read",
+        "NullPointerException at"
+            + " dev.ordeal.mistakes.LoadMistakesTest.pair\\(LoadMistakesTest.java:");
+  }
+
+  @Test
+  void a_read_that_is_not_repeated_is_named(Trial trial) {
+    Trial once = FORGETFUL.under(Generators.any(WRITES, ONE_READ)).trial(trial);
+    assertFinding(once.run(), "generator-ended:read", "repeat\\(\\)");
+  }
+
+  @Test
+  void reads_that_end_early_are_named(Trial trial) {
+    Trial limited = CORRECT.under(Generators.any(WRITES, READS.limit(100))).trial(trial);
+    assertFinding(limited.run(), "generator-ended:read", "before 4 of 5 faults");
+  }
+
+  @Test
+  void a_write_that_is_not_repeated_is_named_in_a_list_too(Trial trial) {
+    Trial once = CORRECT.under(Generators.any(WRITES.limit(1), READS)).trial(trial);
+    assertFinding(once.faults(Plan.everything()).quick().run(), "generator-ended:write", "repeat");
+  }
+
+  @Test
+  void a_function_that_only_prepares_the_load_may_end(Trial trial) {
+    Store store = CORRECT.checkedBy(Store.LAST_WRITE.ignoring("create"));
+    Generator create = Generators.invoke("create");
+    store.under(create.then(store.load())).trial(trial).run().assertValid();
+    store
+        .under(Generators.eachProcess(Generators.sequence(create, store.load())))
+        .trial(trial)
+        .run()
+        .assertValid();
+  }
+
+  @Test
+  void a_generator_that_ends_is_named(Trial trial) {
+    Trial limited = CORRECT.under(CORRECT.load().limit(20)).trial(trial);
+    for (Run run : List.of(limited.run(), limited.faults(Plan.everything()).quick().run())) {
+      assertFinding(run, "generator-ended", "The generator ended at \\S+, after 20 operations");
+      assertThat(run.text()).doesNotContain(".recovery");
+    }
+  }
+}
