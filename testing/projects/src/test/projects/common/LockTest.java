@@ -82,7 +82,8 @@ class LockTest {
     void buggy(Trial trial) {
       trial
           .on(application("--lock.buggy=true"))
-          .workload(LOCK).faults(Plan.calm())
+          .workload(LOCK)
+          .faults(Plan.calm())
           .time(ofSeconds(2))
           .run()
           .assertValid();

@@ -63,6 +63,22 @@ class DeterminismTest {
   }
 
   @Test
+  void the_sessions_of_the_default_plan_are_compared() {
+    String root = store.toString();
+    TrialFactory unordered =
+        () ->
+            trial("unordered", root, 1)
+                .faults(Plan.everything())
+                .allExperiments()
+                .on(SimulatedBackend.of(1, name -> new Unordered()))
+                .workload(Ids.unique(Clusters.CLIENT));
+
+    assertThatThrownBy(() -> Determinism.assertAcrossJvms(unordered))
+        .hasMessageStartingWith("unordered is not deterministic: with seed ")
+        .hasMessageContaining("sessions");
+  }
+
+  @Test
   void a_factory_that_captures_the_test_and_a_real_backend_are_rejected() {
     TrialFactory capturing = () -> simulated("raft", store.toString(), 1);
     TrialFactory real = () -> Trial.named("real").on(Clusters.processes("raft"));

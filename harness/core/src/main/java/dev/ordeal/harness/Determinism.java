@@ -3,6 +3,7 @@ package dev.ordeal.harness;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Notation;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.internal.contents.SessionFolders;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,25 @@ public final class Determinism {
     return trial;
   }
 
+  /** A list of experiments has no history of its own, but one for each of its sessions. */
   private static Optional<String> difference(Trial trial, Path first, Path second) {
+    List<Path> here = SessionFolders.in(first);
+    List<Path> there = SessionFolders.in(second);
+    for (int at = 0; at < Math.min(here.size(), there.size()); at++) {
+      Optional<String> difference = historyDifference(trial, here.get(at), there.get(at));
+      if (difference.isPresent()) {
+        return difference;
+      }
+    }
+    if (here.size() != there.size()) {
+      return Optional.of(
+          "%s is not deterministic: with seed %d, the runs %s and %s have different sessions"
+              .formatted(trial.name(), trial.seed(), first, second));
+    }
+    return here.isEmpty() ? historyDifference(trial, first, second) : Optional.empty();
+  }
+
+  private static Optional<String> historyDifference(Trial trial, Path first, Path second) {
     var here = StoredRun.open(first).history();
     var there = StoredRun.open(second).history();
     int common = Math.min(here.size(), there.size());
