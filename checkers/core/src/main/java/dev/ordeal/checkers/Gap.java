@@ -427,11 +427,12 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      */
     LINK_UNPLANNED(Category.UNEXERCISED, Kind.LINK, ""),
     /**
-     * The nodes' data folders were empty at every power loss, so no write could be lost. The nodes
-     * probably keep their files elsewhere.
+     * A service that lost power had written no file on its disk since it became ready, so no write
+     * could be lost. It probably keeps its files elsewhere.
      *
      * <p>Fix: Configure each node to keep its files in the folder that Ordeal gives it: {@code
-     * ${data}} in a command line, or {@code place.data()} in Java.
+     * ${data}} in a command line, or {@code place.data()} in Java. For a container, name the folder
+     * with {@code data(...)}.
      */
     DISKS_BYPASSED(Category.MISWIRED, Kind.FAULT, "keep the nodes' data in place.data()"),
     /**

@@ -66,7 +66,7 @@ class TrialOutcomesTest {
     for (String text : List.of(run.text(), run.details())) {
       assertThat(text.lines().findFirst().orElseThrow())
           .startsWith("register is VALID: ")
-          .endsWith("; no fault was injected: run it with Experiments.of(trial)");
+          .endsWith("; no fault was injected");
     }
   }
 

@@ -75,9 +75,7 @@ public final class VerdictText {
 
   /** Returns the end of the headline of a trial that has no plan, or else an empty text. */
   private static String withoutFaults(RunInfo info) {
-    return info.faults().plan().equals("no faults")
-        ? "; no fault was injected: run it with Experiments.of(trial)"
-        : "";
+    return info.faults().plan().equals("no faults") ? "; no fault was injected" : "";
   }
 
   /** Returns the verdict text, with all notes and statistics even if the run is valid. */
