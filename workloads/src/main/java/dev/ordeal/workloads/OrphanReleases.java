@@ -60,7 +60,7 @@ record OrphanReleases(Generator turns, List<Op> suspects, int holder, int misses
   }
 
   /** Only the successor may release, because a client may give both processes the same owner id. */
-  private static Optional<Op> bySuccessor(Op suspect, Context context) {
+  static Optional<Op> bySuccessor(Op suspect, Context context) {
     int slot = suspect.process() % context.processes().concurrency();
     Op release = LockClient.nonHolderRelease(suspect.process(), suspect.value());
     return context.free().slots(slot, slot + 1).stream()

@@ -214,6 +214,37 @@ class LockOutageTest {
       return completion;
     }
 
+    /** Returns blocking clients whose calls fail once a crash has broken their connection. */
+    Client.Connector losingConnections() {
+      return _ -> {
+        int connectedAfter = crashes;
+        BooleanSupplier isConnected = () -> connectedAfter == crashes;
+        return (AsyncClient)
+            op -> {
+              var completion = waiting(op, isConnected).toCompletableFuture();
+              resetUnless(isConnected, op, completion);
+              return completion;
+            };
+      };
+    }
+
+    private void resetUnless(BooleanSupplier isConnected, Op op, CompletableFuture<Op> completion) {
+      testbed.after(
+          POLL.toNanos(),
+          () -> {
+            if (!isConnected.getAsBoolean()) {
+              completion.complete(op.info(FailureCause.NO_RESPONSE, "reset"));
+            } else if (!completion.isDone()) {
+              resetUnless(isConnected, op, completion);
+            }
+          });
+    }
+
+    Trial killedOnce(Client.Connector connector) {
+      var kill = new Outage(testbed, testbed.nodes(), ofMillis(1500), ofMillis(200), 1);
+      return trial(connector).faults(kill).time(ofSeconds(3));
+    }
+
     Outage kills(Duration gap, int times) {
       return new Outage(testbed, testbed.nodes(), gap, ofMillis(100), times);
     }
@@ -382,13 +413,19 @@ class LockOutageTest {
                   server
                       .waiting(op, () -> true)
                       .thenCompose(result -> server.delayed(result, ofMillis(latency)));
-          var kill =
-              new Outage(server.testbed, server.testbed.nodes(), ofMillis(1500), ofMillis(200), 1);
-          return server
-              .trial(_ -> slow)
-              .faults(kill)
-              .time(ofSeconds(3))
-              .recovery(ofSeconds(recovery));
+          return server.killedOnce(_ -> slow).recovery(ofSeconds(recovery));
+        };
+    assertEachRun(true, trial, Run::assertValid);
+    assertEachRun(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
+  }
+
+  /** No blocked client times out, so nothing else would show that the lock is orphaned. */
+  @Test
+  void a_release_on_a_connection_that_the_crash_broke_is_repeated() {
+    Function<Server, Trial> trial =
+        server -> {
+          server.clientTimeout = ofSeconds(60);
+          return server.killedOnce(server.losingConnections());
         };
     assertEachRun(true, trial, Run::assertValid);
     assertEachRun(false, trial, run -> run.assertAnomaly("mutual-exclusion"));
