@@ -22,8 +22,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the choice of a checker for {@code ordeal recheck}, and what it stores. */
 class RecheckTest extends StoreCommands {
-  static final Model<Integer> ANYTHING =
-      Model.of("anything", 0, (state, call) -> Model.Step.to(state));
+  static final Model<Long> RISING_TOKENS =
+      Model.of(
+          "rising-tokens",
+          0L,
+          (last, call) ->
+              call.f().equals("acquire")
+                      && call.output() instanceof Map<?, ?> grant
+                      && grant.get("token") instanceof Long token
+                  ? token > last ? Model.Step.to(token) : Model.Step.illegal("the token is old")
+                  : Model.Step.to(last));
 
   private static final String OWN = "dev.ordeal.results.cli.RecheckTest";
 
@@ -31,7 +39,7 @@ class RecheckTest extends StoreCommands {
   @CsvSource({
     "--model fenced-lock, 1, is INVALID",
     "--model dev.ordeal.checkers.models.FencedLock, 1, is INVALID",
-    "--model " + OWN + "#ANYTHING, 0, is VALID",
+    "--model " + OWN + "#RISING_TOKENS, 0, is VALID",
     "--model " + OWN + "#OWN, 3, a static field that holds a Model",
     "--model java.lang.String, 3, implements Model",
     "--model my.Missing, 3, the class my.Missing is missing",
@@ -55,7 +63,7 @@ class RecheckTest extends StoreCommands {
   void every_replaced_verdict_is_kept() throws IOException {
     Path run = finished("lock", VIOLATION).directory();
     String original = Files.readString(run.resolve("verdict.json"));
-    assertThat(ordeal("recheck", "lock", "--model", OWN + "#ANYTHING", "--write")).isZero();
+    assertThat(ordeal("recheck", "lock", "--model", OWN + "#RISING_TOKENS", "--write")).isZero();
     assertThat(ordeal("show", "lock")).isZero();
     assertThat(out.toString()).contains("replaced the first outcome, which was invalid");
     String second = Files.readString(run.resolve("verdict.json"));
