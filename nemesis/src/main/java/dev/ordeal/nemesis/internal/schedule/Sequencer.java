@@ -76,7 +76,9 @@ record Sequencer(IntFunction<Round> rounds, int begun, State state, ClientsSucce
   @Override
   public Generator update(Context context, Op event) {
     if (event.type() == Op.Type.OK) {
-      return new Sequencer(rounds, begun, state, clients.succeeded(event.f()));
+      return new Sequencer(rounds, begun, state, clients.succeeded(event));
+    } else if (state instanceof Recovering && !event.isNemesis()) {
+      return new Sequencer(rounds, begun, state, clients.tried(event.f()));
     }
     return event.isNemesis() && state instanceof Active active
         ? in(new Active(active.faults.update(context, event), active.plannedEnd))

@@ -90,6 +90,7 @@ final class ServingCheck implements RecoveryCheck {
 
   @Override
   public Context update(Context context, Op event) {
+    functions = event.type() == Op.Type.OK ? functions : functions.tried(event.f());
     if (event.type() == Op.Type.INVOKE && !Observers.isObservation(event.f())) {
       if (event.time() >= from) {
         fresh.put(event.process(), ActiveNodes.function(event));
@@ -103,7 +104,7 @@ final class ServingCheck implements RecoveryCheck {
   private void record(Op completion, String function) {
     int node = nodes.indexOf(completion.process());
     if (completion.type() == Op.Type.OK) {
-      functions = functions.succeeded(completion.f());
+      functions = functions.succeeded(completion);
       silentNodes.remove(node);
       return;
     }
