@@ -118,6 +118,59 @@ class CheckerMistakesTest {
     assertFinding(FORGETFUL.checkedBy(both).trial(trial).run(), "checker-unconfirmed", "none of");
   }
 
+  @Test
+  void a_model_that_allows_every_empty_read_does_not_test_for_a_loss(Trial trial) {
+    Checker lenient =
+        Store.model((last, call) ->
+            call.seen() && call.outputAt(1) == null ? Step.to(last) : Store.step(last, call));
+    assertThat(Verdicts.oneLine(FORGETFUL.checkedBy(lenient).trial(trial).run()))
+        .containsPattern("not tested: Loss of data: .* returns \\[\\d nil] instead of");
+  }
+
+  @Test
+  @SuppressWarnings("ReferenceEquality")
+  void a_model_that_compares_identities_is_named(Trial trial) {
+    Checker identical =
+        Store.model((last, call) ->
+            call.f().equals("read")
+                    && call.seen()
+                    && call.outputAt(1) != null
+                    && last != call.outputAt(1)
+                ? Step.illegal("stale-read", "the last write was " + last)
+                : Store.step(last, call));
+    var large = Generators.forEach(i -> Op.invoke("write", i % 3, i + 1000)).rate(20);
+    Store store =
+        CORRECT
+            .under(Generators.any(large, Store.READS))
+            .returning((key, value) ->
+                Arrays.asList(key, value == null ? null : Long.valueOf("" + value)));
+    assertFinding(
+        store.checkedBy(identical).trial(trial).run(), "checker-defect", "with ==: use equals");
+  }
+
+  @Test
+  void a_model_that_ignores_an_indeterminate_write_is_named() {
+    Checker hasty =
+        Store.model((last, call) -> call.seen() ? Store.step(last, call) : Step.to(last));
+    var history =
+        History.parse(
+            """
+            1.0s p0 invoke write [0 1]
+            1.1s p0 ok     write [0 1]
+            1.2s p0 invoke write [0 2]
+            1.3s p0 info   write [0 2]
+            1.4s p1 invoke read  [0 nil]
+            1.5s p1 ok     read  [0 2]
+            """);
+    assertThat(hasty.check(history).reason()).contains("ignores an indeterminate write");
+  }
+
+  @Test
+  void a_result_without_its_key_is_named(Trial trial) {
+    Store bare = CORRECT.returning((_, value) -> Objects.requireNonNullElse(value, 0L));
+    assertFinding(bare.trial(trial).run(), "unreadable-history", "must be a list with index 1");
+  }
+
   private static final class Values {
     final Map<@Nullable Object, @Nullable Object> byKey = new HashMap<>();
   }

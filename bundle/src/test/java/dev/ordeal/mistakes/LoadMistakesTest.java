@@ -14,7 +14,9 @@ import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Plan;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,6 +38,36 @@ class LoadMistakesTest {
         "client-defect:read",
         "NullPointerException at"
             + " dev.ordeal.mistakes.LoadMistakesTest.pair\\(LoadMistakesTest.java:");
+  }
+
+  @Test
+  void a_handler_that_fails_for_a_missing_value_is_named(Trial trial) {
+    BiFunction<Object, @Nullable Object, Object> strict =
+        (key, value) -> value == null ? "not found" : List.of(key, value);
+    assertFinding(
+        FORGETFUL.returning(strict).trial(trial).run(),
+        "final-state-unknown:keys",
+        "read failed, as at \\S+ \\(not found\\)");
+    assertThat(CORRECT.returning(strict).trial(trial).run().assertValid().text())
+        .doesNotContain("overwritten");
+  }
+
+  @Test
+  void a_load_that_overwrites_every_key_and_reads_none_is_named(Trial trial) {
+    assertFinding(
+        FORGETFUL.under(WRITES).trial(trial).run(),
+        "final-state-unknown:keys",
+        "add reads to the generator");
+  }
+
+  @Test
+  void no_fault_waits_for_a_frequent_function_that_only_prepares_the_load(Trial trial) {
+    Store prepared = CORRECT.under(WRITES.limit(50).then(READS));
+    Trial kills = prepared.trial(trial).faults(Plan.parse("kill one, 1 s of every 4 s after 4 s"));
+    assertThat(kills.run().assertValid().text()).containsPattern("[34] x kill");
+    Run list = kills.faults(Plan.everything()).quick().run().assertValid();
+    assertThat(list.history().time(list.history().size() - 1))
+        .isLessThan(Duration.ofMinutes(1).toNanos());
   }
 
   @Test

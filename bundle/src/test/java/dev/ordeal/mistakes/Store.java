@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * mistaken one.
  *
  * @param isForgetful whether the store loses all data when it is killed
- * @param result returns the result of a read from its key and the value that the store returned
+ * @param result returns the result of a read from its key and the value that the store returned, or
+ *     the text of a failure
  */
 record Store(
     boolean isForgetful,
@@ -99,12 +100,13 @@ record Store(
                       Map.of("type", op.f(), "input", Objects.requireNonNullElse(op.value(), 0)),
                       ofSeconds(1))
                   .thenApply(response ->
-                      op.f().equals("read")
-                          ? op.ok(
-                              result.apply(
-                                  Objects.requireNonNull(item(op, 0)), response.get("value")))
-                          : op.ok());
+                      op.f().equals("read") ? completed(op, response.get("value")) : op.ok());
     };
+  }
+
+  private Op completed(Op read, @Nullable Object value) {
+    Object returned = result.apply(Objects.requireNonNull(item(read, 0)), value);
+    return returned instanceof String error ? read.fail(error) : read.ok(returned);
   }
 
   @SuppressWarnings("NullAway.Init")

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.internal.custom.MissingElement;
 import dev.ordeal.checkers.internal.names.IgnoredNames;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
@@ -237,7 +238,7 @@ public interface Model<S> {
       if (value instanceof List<?> list && index >= 0 && index < list.size()) {
         return list.get(index);
       }
-      throw new IllegalArgumentException(
+      throw new MissingElement(
           "the %s of %s must be a list with index %s, but was %s".formatted(part, f, index, value));
     }
   }

@@ -10,6 +10,7 @@ import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.custom.CustomCode;
+import dev.ordeal.checkers.internal.custom.MissingElement;
 import dev.ordeal.checkers.internal.custom.ModifiedState;
 import dev.ordeal.checkers.internal.custom.Unexplained;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
@@ -160,6 +161,10 @@ public final class Linearizable<S> implements Checker, CustomCode {
           .judge(reading.plain());
     } catch (ModifiedState modified) {
       return Verdict.unknown(Gap.Cause.CHECKER_DEFECT, String.valueOf(modified.getMessage()));
+    } catch (MissingElement missing) {
+      return Verdict.unknown(
+          Gap.Cause.UNREADABLE_HISTORY,
+          "for the model " + model.name() + ", " + missing.getMessage());
     }
   }
 

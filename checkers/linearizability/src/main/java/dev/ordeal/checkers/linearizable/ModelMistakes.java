@@ -7,17 +7,17 @@ import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.Step;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.audit.Values;
 import dev.ordeal.checkers.internal.custom.ModifiedState;
 import dev.ordeal.checkers.internal.custom.StateSnapshot;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +32,10 @@ final class ModelMistakes<S> {
   private final Model<S> model;
   private final boolean isRefuted;
   private final Set<String> indeterminate = new HashSet<>();
+
+  /** The one instance of each number and string that the model is given. */
+  private final Map<Object, Object> given = new HashMap<>();
+
   private S state;
 
   private ModelMistakes(Model<S> model, boolean isRefuted) {
@@ -83,7 +87,14 @@ final class ModelMistakes<S> {
   }
 
   /** Advances the state if the call is legal, and returns the mistake that it shows, if any. */
-  private @Nullable String apply(Call call) {
+  private @Nullable String apply(Call recorded) {
+    Call call =
+        new Call(
+            recorded.process(),
+            recorded.f(),
+            interned(recorded.input()),
+            recorded.seen(),
+            recorded.output());
     S before = state;
     String snapshot = StateSnapshot.of(before);
     Step<S> step = step(before, call);
@@ -93,20 +104,46 @@ final class ModelMistakes<S> {
     if (step instanceof To<S> to) {
       state = to.state();
       var unseen = new Call(call.process(), call.f(), call.input(), false, null);
-      if (indeterminate.contains(call.f())
-          && !Objects.equals(before, state)
-          && step(before, unseen) instanceof Illegal) {
-        return "rejects an indeterminate "
-            + call.f()
-            + " where it accepts a completed one: accept any result unless call.seen()";
+      if (indeterminate.contains(call.f()) && !Objects.equals(before, state)) {
+        return ofIndeterminate(call, step(before, unseen), before);
       }
     } else if (isRefuted
         && call.seen()
         && step(before, withIntegers(call, 0)) instanceof To
         && step(before, withIntegers(call, 1)) instanceof Illegal) {
       return "compares the result of " + call.f() + " with an Integer: use Long, as in 0L";
+    } else if (isRefuted && call.seen() && comparesIdentities(before, call)) {
+      return "compares the result of " + call.f() + " with ==: use equals";
     }
     return null;
+  }
+
+  /**
+   * Returns the mistake in the step of an indeterminate call, whose completed form changes the
+   * state. A model that reads the result may need it to know the change.
+   */
+  private @Nullable String ofIndeterminate(Call completed, @Nullable Step<S> step, S before) {
+    if (step instanceof Illegal) {
+      return "rejects an indeterminate "
+          + completed.f()
+          + " where it accepts a completed one: accept any result unless call.seen()";
+    }
+    boolean needsResult = !(step(before, withOutput(completed, "another result")) instanceof To);
+    return !needsResult && step instanceof To<S> to && Objects.equals(to.state(), before)
+        ? "ignores an indeterminate "
+            + completed.f()
+            + ", which may have taken effect: return the same state as for a completed one"
+        : null;
+  }
+
+  /** Returns whether an illegal call becomes legal if it returns the objects that were given. */
+  private boolean comparesIdentities(S before, Call call) {
+    return step(before, call) instanceof Illegal
+        && step(before, withOutput(call, interned(call.output()))) instanceof To;
+  }
+
+  private @Nullable Object interned(@Nullable Object value) {
+    return Values.withScalars(value, scalar -> given.computeIfAbsent(scalar, first -> first));
   }
 
   /** Returns null if the model throws, because the search may never make this step. */
@@ -120,21 +157,17 @@ final class ModelMistakes<S> {
     }
   }
 
+  /** Returns a call whose result has numbers of type Integer, which are greater by an offset. */
   private static Call withIntegers(Call call, int offset) {
-    return new Call(call.process(), call.f(), call.input(), true, narrowed(call.output(), offset));
+    UnaryOperator<Object> narrowed =
+        scalar ->
+            scalar instanceof Long number && number == number.intValue()
+                ? (Object) (number.intValue() + offset)
+                : scalar;
+    return withOutput(call, Values.withScalars(call.output(), narrowed));
   }
 
-  /** Returns a value whose numbers are of type Integer, and greater by an offset. */
-  private static @Nullable Object narrowed(@Nullable Object value, int offset) {
-    if (value instanceof Long number && number == number.intValue()) {
-      return number.intValue() + offset;
-    } else if (value instanceof List<?> items) {
-      return items.stream().map(item -> narrowed(item, offset)).toList();
-    } else if (value instanceof Map<?, ?> fields) {
-      var copy = new LinkedHashMap<Object, @Nullable Object>(fields);
-      copy.replaceAll((name, field) -> narrowed(field, offset));
-      return copy;
-    }
-    return value;
+  private static Call withOutput(Call call, @Nullable Object output) {
+    return new Call(call.process(), call.f(), call.input(), true, output);
   }
 }

@@ -15,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Qualifies the valid verdict of a trial with a custom model, if it could not have shown that a
@@ -71,9 +72,13 @@ final class UnobservedKeys {
   }
 
   static Verdict qualify(History history, Model<?> model, Verdict verdict) {
-    return FinalHeal.in(history).isEmpty()
-        ? verdict
-        : new UnobservedKeys(history, model).qualify(verdict);
+    if (FinalHeal.in(history).isEmpty()) {
+      return verdict;
+    }
+    var keys = new UnobservedKeys(history, model);
+    var crashes =
+        keys.crashes.stream().map(one -> one.applied().position()).collect(Collectors.toSet());
+    return keys.qualify(verdict).withEvidence(OverwrittenKeys.in(history, model, crashes));
   }
 
   private Verdict qualify(Verdict verdict) {

@@ -92,7 +92,8 @@ public final class CheckerAudit {
           .ifPresent(untested::add);
     }
     if (hasBuiltInPart || untested.size() < accepting.size() || untested.isEmpty()) {
-      return Evidence.of(untested);
+      return Evidence.of(untested)
+          .and(hasBuiltInPart || accepting.isEmpty() ? Evidence.none() : lossOfData());
     } else if (Deadline.current().isOver()) {
       return outOfTime();
     }
@@ -104,6 +105,14 @@ public final class CheckerAudit {
     String text = "The checker may be unable to fail: %s. Check that %s.";
     return Evidence.missing(
         Gap.Cause.CHECKER_UNCONFIRMED, "", text.formatted(untested.getFirst().detail(), fix));
+  }
+
+  /** A checker may accept a loss by design, as that of a cache does. */
+  private Evidence lossOfData() {
+    String text = "Loss of data: the checker also accepts empty results, as when %s.";
+    var lines =
+        Sensitivity.unnoticedLoss(accepting, history).map(loss -> text.formatted(loss.example()));
+    return Evidence.noting(Evidence.NoteKind.UNTESTED, lines.stream().toList());
   }
 
   /** Returns the verdict of a checker that has thrown an exception. */

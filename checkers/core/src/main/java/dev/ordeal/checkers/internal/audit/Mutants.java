@@ -73,6 +73,32 @@ final class Mutants {
     return all;
   }
 
+  /** Returns the mutant in which the later half of each function's results is empty. */
+  static Optional<Mutant> forgetful(History history) {
+    var mutants = new Mutants(history);
+    var later = new ArrayList<Op>();
+    var outermost = new HashMap<String, List<Slot>>();
+    mutants.successes.forEach((f, oks) -> {
+      later.addAll(halves(oks).getFirst());
+      var fields = oks.stream().flatMap(ok -> Slot.WHOLE.within(ok.value())).distinct().toList();
+      var results = fields.stream().filter(slot -> !mutants.isEcho(oks, slot)).toList();
+      outermost.put(
+          f,
+          results.size() < fields.size() || mutants.isEcho(oks, Slot.WHOLE)
+              ? results
+              : List.of(Slot.WHOLE));
+    });
+    return mutants.replacing(
+        later,
+        ok -> {
+          Object result = ok.value();
+          for (Slot slot : outermost.getOrDefault(ok.f(), List.of())) {
+            result = slot.changed(result, Mutation::emptied);
+          }
+          return ok.withValue(result);
+        });
+  }
+
   private List<Supplier<Optional<Mutant>>> withResults(List<Mutation> mutations) {
     var all = new ArrayList<Supplier<Optional<Mutant>>>();
     var slots = new LinkedHashMap<String, List<Slot>>();
@@ -132,11 +158,15 @@ final class Mutants {
       }
       inner.stream().limit(SLOTS_PER_FUNCTION - slots.size()).forEach(slots::add);
     }
-    Predicate<Slot> isEcho = slot -> oks.stream().allMatch(ok -> repeatsInput(ok, slot));
+    Predicate<Slot> isEcho = slot -> isEcho(oks, slot);
     // A result that is changed as a whole would lose the key that it repeats.
     boolean repeatsKey = slots.stream().skip(1).anyMatch(isEcho);
     slots.removeIf(isEcho);
     return repeatsKey ? slots.reversed() : slots;
+  }
+
+  private boolean isEcho(List<Op> oks, Slot slot) {
+    return oks.stream().allMatch(ok -> repeatsInput(ok, slot));
   }
 
   private boolean repeatsInput(Op ok, Slot slot) {

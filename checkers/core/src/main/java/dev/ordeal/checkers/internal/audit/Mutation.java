@@ -39,12 +39,16 @@ enum Mutation {
     return switch (this) {
       case FIRST -> column.getFirst();
       case OTHER -> column.get(Math.floorMod(salt, column.size()));
-      case MISSING -> value instanceof List ? List.of() : value instanceof Map ? Map.of() : null;
+      case MISSING -> emptied(value);
       case LESS -> less(value, Math.floorMod(salt, column.size()));
       case NEIGHBOUR -> neighbour(value, operation);
       case REVERSED -> value instanceof List<?> items ? items.reversed() : value;
       case MORE -> more(value, Math.floorMod(salt, LARGE));
     };
+  }
+
+  static @Nullable Object emptied(@Nullable Object value) {
+    return value instanceof List ? List.of() : value instanceof Map ? Map.of() : null;
   }
 
   private static @Nullable Object less(@Nullable Object value, int offset) {

@@ -2,7 +2,6 @@ package dev.ordeal.checkers.internal.audit;
 
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.List;
@@ -66,12 +65,7 @@ final class ResultTypes {
 
   /** A checker may also accept the converted results because it skips them. */
   private static boolean accepts(Subject subject, History converted) {
-    try {
-      return subject.check(converted).map(Verdict::validity).equals(Optional.of(Validity.VALID))
-          && Sensitivity.blindness(subject, converted).isEmpty();
-    } catch (AssertionError _) {
-      return false;
-    }
+    return subject.accepts(converted) && Sensitivity.blindness(subject, converted).isEmpty();
   }
 
   private static Object parsed(Object scalar) {

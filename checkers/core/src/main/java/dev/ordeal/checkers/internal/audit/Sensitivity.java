@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.audit.Mutants.Mutant;
 import dev.ordeal.history.History;
+import java.util.List;
 import java.util.Optional;
 
 /** Finds out whether a checker that has accepted a history can reject anything. */
@@ -23,6 +24,21 @@ final class Sensitivity {
             && !rejects(subject, sample)
             && accepted(subject, sample).isEmpty();
     return isShownBySample ? Optional.empty() : accepted(subject, history);
+  }
+
+  /** Returns a mutant in which the system has lost its data, if all of the checkers accept that. */
+  static Optional<Mutant> unnoticedLoss(List<Subject> subjects, History history) {
+    History sample = Subject.sampleOf(history);
+    boolean isShownBySample =
+        sample.size() < history.size()
+            && Mutants.forgetful(sample).stream()
+                .anyMatch(loss ->
+                    subjects.stream()
+                        .anyMatch(one -> rejects(one, loss.history()) && !rejects(one, sample)));
+    return isShownBySample
+        ? Optional.empty()
+        : Mutants.forgetful(history)
+            .filter(loss -> subjects.stream().allMatch(one -> one.accepts(loss.history())));
   }
 
   private static Optional<String> accepted(Subject subject, History history) {

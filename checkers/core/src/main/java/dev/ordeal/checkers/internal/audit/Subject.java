@@ -35,6 +35,17 @@ record Subject(String name, Checker checker, boolean isModel) {
     }
   }
 
+  /** Returns whether the checker finds a changed history valid. */
+  boolean accepts(History history) {
+    try {
+      return check(history)
+          .filter(verdict -> verdict.validity() == Verdict.Validity.VALID)
+          .isPresent();
+    } catch (AssertionError _) {
+      return false;
+    }
+  }
+
   /** Returns the checker's name for messages. */
   String title() {
     return ("the checker " + name).strip();

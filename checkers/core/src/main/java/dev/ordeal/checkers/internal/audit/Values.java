@@ -9,13 +9,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Changes and prints the plain data of ops. */
-final class Values {
+public final class Values {
   private static final int BRIEF = 60;
 
   private Values() {}
 
   /** Returns a copy of a value in which each number, string and boolean is changed. */
-  static @Nullable Object withScalars(@Nullable Object value, UnaryOperator<Object> change) {
+  public static @Nullable Object withScalars(@Nullable Object value, UnaryOperator<Object> change) {
     return switch (value) {
       case null -> null;
       case List<?> items -> items.stream().map(item -> withScalars(item, change)).toList();
