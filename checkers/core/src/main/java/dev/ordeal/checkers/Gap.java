@@ -214,7 +214,7 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
      * the response to {@code op.ok(...)}, and that reads use the keys that writes use. If the
      * checker looks only for a value that a correct run never has, waive the finding.
      */
-    CHECKER_UNCONFIRMED(Category.MISWIRED, Kind.CHECK, ""),
+    CHECKER_UNCONFIRMED(Category.UNDECIDED, Kind.CHECK, ""),
     /**
      * A client's handler threw an exception that indicates a programming error, such as a {@code
      * NullPointerException}. The results of those operations are lost, so the checker could not see

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.audit.CheckerAudit;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.HarnessFailure;
@@ -58,6 +59,10 @@ class ExplorationTest {
   }
 
   private Trial checkedBy(Checker checker) {
+    return checkedBy(CheckerAudit.NONE, checker);
+  }
+
+  private Trial checkedBy(String name, Checker checker) {
     var generate = Generators.invoke("generate");
     var client = RpcClient.connector(Duration.ofSeconds(1));
     return Tally.trial(false, runs)
@@ -67,7 +72,7 @@ class ExplorationTest {
                 client,
                 generate.repeat().rate(100),
                 Generators.eachProcess(generate),
-                "own",
+                name,
                 checker));
   }
 
@@ -211,6 +216,13 @@ class ExplorationTest {
     assertThatThrownBy(checks.get(0)::run)
         .isInstanceOf(InconclusiveError.class)
         .hasMessageContainingAll("too hard", "reproduce:");
+  }
+
+  @Test
+  void a_run_in_which_the_checker_could_not_fail_does_not_count() {
+    var result = exploration(checkedBy("blind", _ -> Verdict.valid()), 3).run(UNLIMITED);
+    assertThat(result.outcome()).isEqualTo(Outcome.INCONCLUSIVE);
+    assertThat(result.text()).contains("no run was valid under faults", "checker-unconfirmed");
   }
 
   @Test
