@@ -80,7 +80,7 @@ class CustomFaultsTest {
             RpcClient.connector(ofMillis(100)),
             ping.repeat().stagger(ofMillis(10)),
             Generators.eachProcess(ping),
-            "uptime",
+            "none",
             history ->
                 Verdict.of(
                     history.stream()

@@ -54,6 +54,7 @@ class RareReadsTest {
         Replicas.asking(store, Set.of())
             .on(new Replicas().backend())
             .workload(workload)
+            .faults(Plan.everything())
             .allExperiments();
     return ExperimentSelection.only("baseline", list::run);
   }
