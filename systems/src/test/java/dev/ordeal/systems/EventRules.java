@@ -30,27 +30,18 @@ abstract class EventRules {
 
   /** The classes in which one of the words has another meaning. */
   private static final Map<String, Set<String>> HOMONYMS =
-      Map.of(
-          "heal",
-          Set.of("Control", "DiagramRows"),
-          "phase",
-          Set.of("PhaseText"),
-          "watch",
-          Set.of("LeaderCondition"),
-          "hit",
-          Set.of("Protocol"),
-          "saw",
-          Set.of("Protocol"),
-          "step",
-          Set.of("PlanParser", "Place", "FailureText", "PageDetail"),
-          "points",
-          Set.of("PointTable", "Agent", "Protocol", "Trigger", "PageData"),
-          "first-start",
-          Set.of("DataArchives"),
-          "bit",
-          Set.of("PageFaults", "ConclusionJson"),
-          "failed",
-          Set.of("ClassArchive", "FaultSummary"));
+      Map.ofEntries(
+          Map.entry("heal", Set.of("Control", "DiagramRows")),
+          Map.entry("phase", Set.of("PhaseText")),
+          Map.entry("watch", Set.of("LeaderCondition")),
+          Map.entry("hit", Set.of("Protocol")),
+          Map.entry("saw", Set.of("Protocol")),
+          Map.entry("step", Set.of("PlanParser", "Place", "FailureText", "PageDetail")),
+          Map.entry("points", Set.of("PointTable", "Agent", "Protocol", "Trigger", "PageData")),
+          Map.entry("first-start", Set.of("DataArchives")),
+          Map.entry("bit", Set.of("PageFaults", "ConclusionJson")),
+          Map.entry("failed", Set.of("ClassArchive", "FaultSummary")),
+          Map.entry("probe", Set.of("Declaration")));
 
   @Test
   void only_the_codec_knows_the_spelling_of_a_mark() {

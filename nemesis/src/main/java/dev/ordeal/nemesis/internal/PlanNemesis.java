@@ -18,15 +18,11 @@ import dev.ordeal.harness.internal.run.configure.ExperimentOptions;
 import dev.ordeal.harness.internal.run.configure.NestedLists;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.Op;
-import dev.ordeal.nemesis.DependenciesOf;
-import dev.ordeal.nemesis.Everything;
 import dev.ordeal.nemesis.Fault;
 import dev.ordeal.nemesis.Plan;
-import dev.ordeal.nemesis.StackPlan;
 import dev.ordeal.nemesis.Sweep;
 import dev.ordeal.nemesis.Targets;
 import dev.ordeal.nemesis.Trigger;
-import dev.ordeal.nemesis.Triggered;
 import dev.ordeal.nemesis.internal.catalogue.SweepActions;
 import dev.ordeal.nemesis.internal.experiments.sessions.ExperimentRunner;
 import dev.ordeal.nemesis.internal.faults.FaultKinds;
@@ -161,15 +157,8 @@ public final class PlanNemesis
 
   @Override
   public boolean hasNestedList(TrialSettings settings) {
-    return ExperimentRunner.applies(settings, ExperimentOptions.DEFAULT) && hasExperiments(plan);
-  }
-
-  private static boolean hasExperiments(Plan plan) {
-    return plan instanceof Everything
-        || plan instanceof DependenciesOf
-        || plan instanceof StackPlan
-        || (plan instanceof Triggered triggered && hasExperiments(triggered.plan()))
-        || plan.plans().stream().anyMatch(PlanNemesis::hasExperiments);
+    return ExperimentRunner.applies(settings, ExperimentOptions.DEFAULT)
+        && compiled.hasExperiments();
   }
 
   @Override

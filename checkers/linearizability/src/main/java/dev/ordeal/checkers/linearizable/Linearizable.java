@@ -9,7 +9,6 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.internal.custom.MissingElement;
 import dev.ordeal.checkers.internal.custom.ModifiedState;
 import dev.ordeal.checkers.internal.custom.Unexplained;
@@ -33,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of the model's state
  */
-public final class Linearizable<S> implements Checker, CustomCode {
+public final class Linearizable<S> extends ModelChecker<S> implements Checker {
   /**
    * The default number of search steps after which the verdict is unknown. If there is a {@link
    * Deadline}, the deadline applies instead of this default. Regardless of the remaining budget,
@@ -67,7 +65,6 @@ public final class Linearizable<S> implements Checker, CustomCode {
   /** Longer orders are verified, but not included in the statistics. */
   private static final int SHOWN_ORDER = 1_000;
 
-  private final Model<S> model;
   private final long budgetSteps;
 
   /** The algorithms to try before the general search; null for those of the model's structure. */
@@ -82,7 +79,7 @@ public final class Linearizable<S> implements Checker, CustomCode {
       @Nullable List<Algorithm> chosen,
       boolean isExplained,
       Deadline deadline) {
-    this.model = model;
+    super(model);
     this.budgetSteps = budgetSteps;
     this.chosen = chosen;
     this.isExplained = isExplained;
@@ -166,17 +163,6 @@ public final class Linearizable<S> implements Checker, CustomCode {
           Gap.Cause.UNREADABLE_HISTORY,
           "for the model " + model.name() + ", " + missing.getMessage());
     }
-  }
-
-  /**
-   * Returns whether the model is not one of Ordeal's.
-   *
-   * @hidden
-   */
-  @API(status = API.Status.INTERNAL)
-  @Override
-  public boolean hasCustomCode() {
-    return isCustom(model);
   }
 
   /** Captures the deadline, because the search may run on other threads. */
@@ -307,15 +293,6 @@ public final class Linearizable<S> implements Checker, CustomCode {
 
   private boolean isOpaque() {
     return isCustom(model) && model.structure() instanceof Structure.None;
-  }
-
-  private static boolean isCustom(Model<?> model) {
-    if (model instanceof ContinuedClients<?> continued) {
-      return isCustom(continued.model());
-    }
-    return model instanceof Independent<?> each
-        ? isCustom(each.model())
-        : !model.getClass().getPackageName().equals(Independent.class.getPackageName());
   }
 
   private Verdict invalid(

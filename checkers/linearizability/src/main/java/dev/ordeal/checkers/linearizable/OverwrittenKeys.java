@@ -129,7 +129,8 @@ final class OverwrittenKeys<S> {
     if (!hiding.isEmpty()) {
       Op first = hiding.values().iterator().next();
       return finding(
-          "%s. Until then, %s failed, as at %s (%s): report a missing key as a result, with op.ok and null."
+          ("%s. Until then, %s failed, as at %s (%s): report a missing key as a result, with"
+                  + " op.ok and null.")
               .formatted(
                   text, first.f(), Notation.moment(first.time()), Excerpts.brief(first.error())));
     }

@@ -24,6 +24,7 @@ import dev.ordeal.nemesis.Phases;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Script;
 import dev.ordeal.nemesis.Sequence;
+import dev.ordeal.nemesis.StackPlan;
 import dev.ordeal.nemesis.Sweep;
 import dev.ordeal.nemesis.Swizzle;
 import dev.ordeal.nemesis.Timeline;
@@ -75,6 +76,7 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   /** Whether a part leaves out the faults that the cluster does not support. */
   private boolean hasOptionalFaults;
 
+  private boolean hasExperiments;
   private final List<ListPart> lists = new ArrayList<>();
   private final Optional<NamedPlan> asDefault;
   private final Part whole;
@@ -124,6 +126,11 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   /** Returns the whole plan before it was fitted to a cluster, if it is the default plan. */
   public Optional<NamedPlan> asDefault() {
     return asDefault;
+  }
+
+  /** Returns whether some part is a list of experiments, or becomes one on a stack. */
+  public boolean hasExperiments() {
+    return hasExperiments;
   }
 
   /** Returns the parts that are lists of experiments. */
@@ -216,6 +223,8 @@ public final class CompiledPlan implements FirstStartCrashes.Source {
   private Part named(NamedPlan plan) {
     Function<Scope, Generator> body = body(plan);
     hasOptionalFaults = true;
+    hasExperiments |=
+        plan instanceof Everything || plan instanceof DependenciesOf || plan instanceof StackPlan;
     faults.add(cluster -> NamedPlans.faults(plan, cluster));
     return new Part(
         // A list of experiments waits for the other functions in its baseline.
