@@ -207,6 +207,7 @@ class FileFaultsTest {
         Replicas.printing(store, replicas.down)
             .on(backend)
             .faults(Plan.everything())
+            .faults(Plan.everything())
             .allExperiments();
     var console = new ByteArrayOutputStream();
     PrintStream former = System.out;
