@@ -1,11 +1,14 @@
 package dev.ordeal.results;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.history.History;
+import dev.ordeal.results.internal.secrets.CommandText;
 import dev.ordeal.results.internal.secrets.SecretBytes;
 import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.results.run.Conclusion;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SecretsTest {
@@ -63,10 +67,33 @@ class SecretsTest {
     assertThat(Secrets.redact(text)).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiterString = " => ",
+      textBlock =
+          """
+          app|--password|a b|--secret=c d|-v => app --password *** --secret=*** -v
+          app|serve|--licence|gold|--pin=abc|-pgold|FEE=gold => app serve --licence *** --pin=*** -p*** FEE=***
+          app|--port|8080|--peer=127.0.0.1:80|--sync|yes => app --port 8080 --peer=127.0.0.1:80 --sync yes
+          app|--password|1234|https://gold@host => app --password *** ***
+          java|-Xmx64m|-XX:+UseSerialGC|-Da.b=gold|com.shop.Main => java -Xmx64m -XX:+UseSerialGC -Da.b=*** com.shop.Main
+          """)
+  void a_command_shows_only_harmless_values(String words, String shown) {
+    assertThat(CommandText.of(List.of(words.split("\\|")))).isEqualTo(shown);
+  }
+
   @Test
-  void an_argument_with_spaces_is_replaced_as_a_whole() {
-    assertThat(Secrets.command(List.of("app", "--password", "a b", "--secret=c d", "-v")))
-        .isEqualTo("app --password *** --secret=*** -v");
+  void names_paths_and_addresses_that_a_node_receives_stay_readable(@TempDir Path folder) {
+    var values =
+        List.of(
+            "org.apache.logging.Log4j2Config",
+            "com.shop.S3ClientFactory",
+            "order-events-2027",
+            "jdbc:postgresql://127.0.0.1:54321/shop?ssl=false",
+            folder.resolve("3fa9c2d17b5e").toString());
+    values.forEach(value -> Secrets.remember(List.of("app", value), Map.of("SETTING", value)));
+    Secrets.remember(List.of(), Map.of("OLDPWD", folder.toString()));
+    assertThat(values).allMatch(value -> Secrets.redact(value).equals(value));
   }
 
   @Test
@@ -126,27 +153,27 @@ class SecretsTest {
     for (int before : new int[] {0, 5, 17, 20}) {
       String padding = "x".repeat((1 << 20) - before);
       Path log = Files.writeString(folder.resolve("log"), padding + secret + "y" + secret);
-      SecretBytes.maskIn(log);
-      assertThat(Files.readString(log).substring(padding.length() - 1))
+      var copy = new ByteArrayOutputStream();
+      assertThat(SecretBytes.copy(log, copy::write)).isTrue();
+      assertThat(copy.toString(UTF_8).substring(padding.length() - 1))
           .isEqualTo("x" + "*".repeat(17) + "y" + "*".repeat(17));
     }
   }
 
   @Test
-  void a_log_loses_short_passwords_and_unknown_cookies(@TempDir Path folder) throws IOException {
-    Path log =
-        Files.writeString(
-            folder.resolve("app.log"),
-            """
-            POST /login {"user":"admin","password":"admin"}
-            Cookie: a=b; sid=f00 from admin
-            password authentication failed
-            """);
+  void a_log_loses_short_passwords_and_unknown_cookies() {
+    byte[] log =
+        """
+        POST /login {"user":"admin","password":"admin"}
+        Cookie: a=b; sid=f00 from admin
+        password authentication failed
+        """
+            .getBytes(UTF_8);
 
-    SecretBytes.maskIn(log);
+    SecretBytes.maskLog(log);
 
-    assertThat(log)
-        .hasContent(
+    assertThat(new String(log, UTF_8))
+        .isEqualTo(
             """
             POST /login {"user":"admin","password":"*****"}
             Cookie: a=********** from admin

@@ -115,7 +115,7 @@ class CredentialsTest {
         .allMatch(text -> text.contains("user=app") && text.contains("db.password=****"));
   }
 
-  private static Map<String, String> contents(Path run) throws IOException {
+  static Map<String, String> contents(Path run) throws IOException {
     var contents = new TreeMap<String, String>();
     try (var all = Files.walk(run)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {

@@ -5,6 +5,7 @@ import dev.ordeal.harness.client.ThrownCause;
 import dev.ordeal.harness.client.ThrownText;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.secrets.Secrets;
 import org.jspecify.annotations.Nullable;
 
 /** Converts the return values and exceptions of clients to completions. */
@@ -22,7 +23,18 @@ final class Completions {
           "the client %s returned %s for %s: it must return op.ok(..), op.fail(..) or op.info(..)"
               .formatted(client.getClass().getName(), completion, op));
     }
-    return completion;
+    // The outcome, the cause and the result decide the verdict, and stay as they are.
+    return completion.error() instanceof String why
+        ? new Op(
+            completion.index(),
+            completion.time(),
+            completion.process(),
+            completion.type(),
+            completion.f(),
+            completion.value(),
+            Secrets.redact(why),
+            completion.cause())
+        : completion;
   }
 
   /** Returns {@code fail} for a definite {@link RpcException}, and {@code info} for any other. */

@@ -6,14 +6,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Redaction is idempotent. It must precede wrapping and truncation, which destroy the context.
  */
 public final class Secrets {
-  private static final String MASK = "***";
+  static final String MASK = "***";
   private static final int MOST_CAUSES = 10;
 
   /** The end of the name of a variable, property or option that holds a credential. */
@@ -82,14 +80,19 @@ public final class Secrets {
           "@ pass pwd secret credential auth key token identified user_ -p -a curl etcdctl cookie"
               .split(" "));
 
-  private static final Pattern VARIABLE = Pattern.compile("(?:" + NAME + "|" + TOKEN + ")$");
-
-  /** Wider than {@link #VARIABLE}: the user can fill in a property that was masked needlessly. */
-  private static final Pattern PROPERTY =
+  /** A name that suggests a credential. A value that is masked needlessly does little harm. */
+  private static final Pattern VARIABLE =
       Pattern.compile(
           NAME
-              + "|(?:(?i:token|key|authorization|cookie|(?<![a-z])(?:pass|pw|auth))"
-              + "|Pass|Pw|Auth)$");
+              + "|(?:(?i:token|key|authorization|cookie|signature|(?<![a-z])(?:pass|pw|auth|sig|salt))"
+              + "|Pass|Pw|Auth|Sig|Salt)\\d*$");
+
+  /** A setting within a command, a URL or a variable, whose name is the first group. */
+  private static final Pattern SETTING =
+      Pattern.compile("(?<![\\w.-])(-[\\w.-]++(?= [^-])|[\\w.-]++(?==))[= ]" + VALUE);
+
+  /** A URL that has a token in place of a user's name and password. */
+  private static final Pattern URL_TOKEN = Pattern.compile("://([^\\s:/@]++)@");
 
   private static final Pattern HEADER =
       Pattern.compile(NAME + "|(?i:token|authorization|cookie|(?<!idempotency)-key)");
@@ -123,13 +126,6 @@ public final class Secrets {
                   + " description detail")
               .split(" "));
 
-  /** The longest come first, because one credential may contain another. */
-  private static final Set<String> KNOWN =
-      new ConcurrentSkipListSet<>(
-          Comparator.comparingInt(String::length)
-              .reversed()
-              .thenComparing(Comparator.<String>naturalOrder()));
-
   private Secrets() {}
 
   /** Returns the context of an option that takes a credential only in certain programs. */
@@ -137,7 +133,12 @@ public final class Secrets {
     return "\\b(?:" + programs + ")(?=" + GAP + ")[^|;]{0,500}?\\s[\"']?" + option + VALUE;
   }
 
-  /** Notes the credentials of a node, so that they are also redacted without their context. */
+  /**
+   * Notes the credentials that a node receives, so that they are also redacted without their
+   * context. A value counts if its name suggests a credential, or if it looks generated.
+   *
+   * @param environment all variables, including those that the node inherits
+   */
   public static void remember(List<String> command, Map<String, String> environment) {
     var found = new HashSet<String>();
     var others = new ArrayList<String>();
@@ -146,19 +147,29 @@ public final class Secrets {
       Collection<String> kind = VARIABLE.matcher(variable.getKey()).find() ? found : others;
       kind.add(String.valueOf(variable.getValue()));
     }
-    for (String text : others) {
-      for (Pattern context : contexts(text)) {
-        context
-            .matcher(text)
-            .results()
-            .forEach(match -> found.add(match.group(1).replaceAll("^[\"']|[\"']$", "")));
-      }
+    for (String text : Stream.concat(others.stream(), found.stream()).toList()) {
+      labelledIn(text).forEach(found::add);
+      SETTING
+          .matcher(text)
+          .results()
+          .filter(setting -> VARIABLE.matcher(setting.group(1)).find())
+          .forEach(setting -> found.add(unquoted(setting.group(2))));
+      URL_TOKEN.matcher(text).results().forEach(url -> found.add(url.group(1)));
+      ValueKinds.randomParts(text).forEach(Secrets::rememberValue);
     }
     // A password that equals the name of the user or the database would hide that name.
-    found.stream()
-        .flatMap(String::lines)
-        .filter(value -> !COMMON.matcher(value).matches() && !others.contains(value))
-        .forEach(KNOWN::add);
+    others.forEach(found::remove);
+    found.forEach(Secrets::rememberValue);
+  }
+
+  private static Stream<String> labelledIn(String text) {
+    return contexts(text).stream()
+        .flatMap(context -> context.matcher(text).results())
+        .map(match -> unquoted(match.group(1)));
+  }
+
+  private static String unquoted(String value) {
+    return value.replaceAll("^[\"']|[\"']$", "");
   }
 
   /** Notes the credentials in a file that a node is given: its settings, keys or only word. */
@@ -178,7 +189,7 @@ public final class Secrets {
 
   /** Notes the credentials that their context reveals in a text, such as the body of a login. */
   public static void rememberText(String text) {
-    text.lines().forEach(line -> remember(List.of(), Map.of("LINE", line)));
+    text.lines().flatMap(Secrets::labelledIn).forEach(Secrets::rememberValue);
   }
 
   /** Notes the credential in an HTTP header, if its name suggests one. */
@@ -189,29 +200,27 @@ public final class Secrets {
     }
   }
 
+  /** Notes the parts of a request's header that look generated, if an error has repeated them. */
+  public static void rememberRepeated(String header, String error) {
+    ValueKinds.randomParts(header).filter(error::contains).forEach(Secrets::rememberValue);
+  }
+
   /** Notes a credential. */
   public static void rememberValue(String value) {
-    value.lines().forEach(line -> remember(List.of(), Map.of("PASSWORD", line.strip())));
+    value
+        .lines()
+        .map(String::strip)
+        .filter(line -> !COMMON.matcher(line).matches() && !ValueKinds.isPath(line))
+        .forEach(KnownSecrets::add);
   }
 
-  /** Returns the credentials that the nodes of this JVM were started with. */
-  static List<String> known() {
-    return List.copyOf(KNOWN);
-  }
-
-  /** Returns a command line without credentials, including those that contain spaces. */
-  public static String command(List<String> words) {
-    return redact(joined(words.stream().map(Secrets::redactScript).toList()));
-  }
-
-  /** Returns the value of a system property without credentials. */
+  /** Returns the value of a system property without credentials, which it also notes. */
   public static String property(String name, String value) {
-    return !value.isEmpty() && PROPERTY.matcher(name).find() ? MASK : redactLine(value);
-  }
-
-  /** An argument that is no option may be a script, whose own quotes delimit its values. */
-  private static String redactScript(String word) {
-    return word.startsWith("-") ? word : redact(word);
+    if (!value.isEmpty() && VARIABLE.matcher(name).find()) {
+      return MASK;
+    }
+    remember(List.of(), Map.of(name, value));
+    return redactLine(value);
   }
 
   private static String joined(List<String> words) {
@@ -230,12 +239,14 @@ public final class Secrets {
   }
 
   private static String redactLine(String line) {
-    String safe = line;
-    for (String known : KNOWN) {
-      if (safe.contains(known)) {
-        safe = safe.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(known) + "(?!\\p{Alnum})", MASK);
-      }
+    BitSet known = KnownSecrets.positionsIn(line);
+    var rest = new StringBuilder();
+    int end = 0;
+    for (int at = known.nextSetBit(0); at >= 0; at = known.nextSetBit(end)) {
+      rest.append(line, end, at).append(MASK);
+      end = known.nextClearBit(at);
     }
+    String safe = end == 0 ? line : rest.append(line, end, line.length()).toString();
     for (Pattern context : contexts(line)) {
       safe = masked(context, safe);
     }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.client.ThrownText;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse.BodySubscribers;
 import java.net.http.HttpResponse.ResponseInfo;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +60,12 @@ record Exchange(HttpSettings settings, Statuses statuses, boolean isReadOnly) {
               });
       int status = response.statusCode();
       var reply = new HttpAnswer(status, response.headers(), response.body());
+      if (statuses.of(status) == Op.Type.OK) {
+        return new Attempt(Op.Type.OK, Optional.of(reply), status, String.valueOf(status));
+      }
+      request.headers().map().values().stream()
+          .flatMap(List::stream)
+          .forEach(header -> Secrets.rememberRepeated(header, response.body()));
       return new Attempt(statuses.of(status), Optional.of(reply), status, reply.toString());
     } catch (InterruptedException | IOException | IllegalArgumentException failure) {
       if (alarm.cancel()) {

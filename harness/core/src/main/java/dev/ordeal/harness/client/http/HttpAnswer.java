@@ -2,6 +2,7 @@ package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.internal.json.ExactJson;
 import dev.ordeal.harness.internal.json.PlainJson;
+import dev.ordeal.results.internal.secrets.Secrets;
 import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
@@ -140,7 +141,7 @@ public final class HttpAnswer {
   /** Returns the status and the start of the body, on one line. */
   @Override
   public String toString() {
-    var line = body.strip().replaceAll("\\s+", " ");
+    var line = Secrets.redact(body).strip().replaceAll("\\s+", " ");
     var brief = line.length() <= BRIEF ? line : line.substring(0, BRIEF) + "...";
     return status + (brief.isEmpty() ? "" : " " + brief);
   }

@@ -95,6 +95,7 @@ public final class HttpCall {
   /** Sets a request header, replacing any earlier value. */
   public HttpCall header(String name, String value) {
     headers.put(name, value);
+    Secrets.rememberHeader(name, value);
     if (settings.login().isEmpty() || !Credentials.areNeededBy(value)) {
       request.setHeader(name, value);
     }
@@ -322,7 +323,6 @@ public final class HttpCall {
       return settings.login().get().send(session, readOnly, sender);
     }
     Secrets.rememberText(payload());
-    headers.forEach(Secrets::rememberHeader);
     return sender.send(partial.get());
   }
 

@@ -128,7 +128,7 @@ final class NodeProcess {
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(sink().toFile()));
     builder.environment().putAll(environment);
-    Secrets.remember(command, environment);
+    Secrets.remember(command, builder.environment());
     OrphanSweep.mark(builder.environment());
     sharedMemory.beforeLaunch();
     paused = false;

@@ -87,8 +87,8 @@ final class RunningHost extends ServiceHost {
   protected void opened() {
     String node = spec().nodeNames().get(0);
     if (isApplicationInThisJvm(node)) {
-      Path log = parts().logFile(node);
-      diversion = Optional.of(StandardStreams.divertTo(log));
+      diversion = Optional.of(StandardStreams.divertTo(parts().logFile(node)));
+      Path log = parts().storedLog(node);
       StandardStreams.out().println(node + " runs in this JVM, whose output now goes to " + log);
     }
   }

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.LastWords;
+import dev.ordeal.results.internal.secrets.CommandText;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -111,14 +112,14 @@ public final class NodeLog {
     var lines = tail(from, TAIL_LINES);
     var text = new StringBuilder();
     text.append(lines.isEmpty() ? "it printed nothing" : "the last lines of its log");
-    text.append(" (").append(file).append(")");
+    text.append(" (").append(file.getFileName()).append(")");
     lines.forEach(line -> text.append("\n  | ").append(brief(Secrets.redact(line))));
     return text.append("\ncommand: ").append(commandText(command)).toString();
   }
 
   /** Returns a command without its credentials, for an error message. */
   public static String commandText(List<String> command) {
-    return brief(Secrets.command(command));
+    return brief(CommandText.of(command));
   }
 
   private static String brief(String text) {

@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
 import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.agent.Agents;
 import dev.ordeal.harness.internal.nodes.FileLogs;
+import dev.ordeal.harness.internal.nodes.PrivateLogs;
 import dev.ordeal.harness.internal.packets.PacketLinks;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.harness.internal.sockets.DirectCalls;
@@ -26,6 +27,7 @@ public final class ClusterParts {
   private final ServiceAddressing addressing;
   private final NodeData data;
   private final FileLogs logs;
+  private final PrivateLogs printed;
   private final Agents agents;
   private final LinkTls tls;
   private final TrustFiles trust;
@@ -41,6 +43,7 @@ public final class ClusterParts {
   ClusterParts(Site site, Topology topology) {
     this.site = site;
     this.topology = topology;
+    this.printed = new PrivateLogs(site.logs(), topology.nodes());
     this.wiring = new Wiring(topology);
     this.addressing = new ServiceAddressing(topology);
     this.agents = new Agents(this::logFile, new AgentPeers(topology, wiring));
@@ -108,7 +111,17 @@ public final class ClusterParts {
     return logs;
   }
 
+  PrivateLogs printed() {
+    return printed;
+  }
+
+  /** Returns the file to which a node prints, with its credentials. */
   public Path logFile(String node) {
+    return printed.of(node);
+  }
+
+  /** Returns the copy of that file in the run's folder. */
+  public Path storedLog(String node) {
     return site.logs().resolve(node + ".log").toAbsolutePath();
   }
 

@@ -46,10 +46,7 @@ import dev.ordeal.harness.internal.supervision.FirstStartHook;
 import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import dev.ordeal.harness.internal.supervision.Supervision;
-import dev.ordeal.results.internal.secrets.SecretBytes;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.List;
@@ -210,6 +207,7 @@ public final class ServiceCluster implements Cluster {
         throw new SetupFailure(broken.get());
       }
       supervisor.restartOnExit();
+      parts.printed().flush();
       return this;
     } catch (RuntimeException | Error failure) {
       try {
@@ -242,6 +240,7 @@ public final class ServiceCluster implements Cluster {
     if (isClosed) {
       throw new IllegalStateException("the cluster is closed");
     }
+    parts.printed().start();
     parts.data().open(processes::killTogether);
     parts.hosts().forEach(ServiceHost::prepare);
     var names = topology.nodes();
@@ -410,17 +409,8 @@ public final class ServiceCluster implements Cluster {
       steps.addAll(
           List.of(
               parts.ports()::close, this::forgetHook, parts.agents()::close, parts.data()::close));
-      topology.nodes().forEach(node -> steps.add(() -> maskCredentials(parts.logFile(node))));
+      steps.add(parts.printed()::close);
       Steps.runAll(steps);
-    }
-  }
-
-  /** Many servers log their configuration. */
-  private static void maskCredentials(Path log) {
-    try {
-      SecretBytes.maskIn(log);
-    } catch (IOException failure) {
-      throw new UncheckedIOException("cannot remove the credentials from " + log, failure);
     }
   }
 

@@ -66,7 +66,7 @@ class ProcessBackendTest {
     assertThat(failure(shell(2, "echo no such flag: --frob >&2; exit 3")))
         .hasMessageContaining("n1 ended with exit code 3 before it was ready")
         .hasMessageContaining("| no such flag: --frob")
-        .hasMessageContaining(site.logs().resolve("n1.log").toString())
+        .hasMessageContaining("(n1.log)")
         .hasMessageContaining("command: /bin/sh -c");
   }
 

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -58,7 +57,7 @@ record ComposeFile(boolean isSecret, Setting use, Setting definition) {
     String content =
         source().map(Path::of).map(ComposeFile::password).orElseGet(() -> content(cli));
     if (isSecret && !content.isBlank()) {
-      Secrets.remember(List.of(), Map.of("PASSWORD", content));
+      Secrets.rememberValue(content);
     }
     if (source().isEmpty()) {
       container.withCopyToContainer(

@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.containers.nodes;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.ReadyQuestion;
-import dev.ordeal.results.internal.secrets.Secrets;
+import dev.ordeal.results.internal.secrets.CommandText;
 import java.time.Duration;
 import java.util.List;
 
@@ -27,7 +27,7 @@ public record HealthCheck(List<String> command, Duration timeout) {
       Waiting.pause(POLL);
       throw new ReadyQuestion.NotYet(
           "its health check "
-              + Secrets.command(command)
+              + CommandText.of(command)
               + (isLate ? " exceeds its timeout of " + timeout.toMillis() + " ms" : " fails"));
     }
   }
