@@ -21,6 +21,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -135,6 +136,7 @@ public final class ToxiproxyServer implements AutoCloseable {
     private boolean proxyMetrics;
     private boolean runtimeMetrics;
     private Set<InetAddress> probeSources = Set.of();
+    private Optional<String> digest = Optional.empty();
 
     private Builder() {}
 
@@ -198,6 +200,17 @@ public final class ToxiproxyServer implements AutoCloseable {
     }
 
     /**
+     * Makes the API serve only requests whose first path segment begins with a secret of 64
+     * characters. By default, the API is open, like that of Toxiproxy.
+     *
+     * @param sha256 the SHA-256 digest of the secret, in hexadecimal
+     */
+    public Builder secretDigest(String sha256) {
+      digest = Optional.of(sha256);
+      return this;
+    }
+
+    /**
      * Starts the server.
      *
      * @throws IOException if the API's address cannot be bound
@@ -231,7 +244,7 @@ public final class ToxiproxyServer implements AutoCloseable {
       Metrics metrics = new Metrics(calls, resources.traffic(), proxyMetrics, runtimeMetrics);
       InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host), port);
       Api api = new Api(calls, proxies, metrics);
-      HttpServer http = HttpServer.start(address, api);
+      HttpServer http = HttpServer.start(address, api, digest);
       return new ToxiproxyServer(resources, calls, proxies, api, http);
     }
   }

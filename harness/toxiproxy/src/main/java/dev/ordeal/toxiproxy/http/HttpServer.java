@@ -47,9 +47,28 @@ public final class HttpServer implements AutoCloseable {
   /**
    * Starts a server that serves the API on the given address.
    *
+   * @param digest the digest of the secret that requests must present, if any
    * @throws IOException if the address cannot be bound
    */
-  public static HttpServer start(InetSocketAddress address, Api api) throws IOException {
+  public static HttpServer start(InetSocketAddress address, Api api, Optional<String> digest)
+      throws IOException {
+    return listen(
+        address, digest.isPresent() ? new SecretPath(digest.get(), api::dispatch) : api::dispatch);
+  }
+
+  /**
+   * Starts a server that passes requests to the original Toxiproxy, if they present the secret with
+   * this digest.
+   *
+   * @throws IOException if the address cannot be bound
+   */
+  public static HttpServer guard(
+      InetSocketAddress address, InetSocketAddress original, String digest) throws IOException {
+    return listen(address, new SecretPath(digest, new OtherServer(original)));
+  }
+
+  private static HttpServer listen(InetSocketAddress address, Function<Request, Response> handler)
+      throws IOException {
     ServerSocket socket = new ServerSocket();
     try {
       socket.setReuseAddress(true);
@@ -59,7 +78,7 @@ public final class HttpServer implements AutoCloseable {
       throw e;
     }
     ListenPorts.add(socket.getLocalPort());
-    HttpServer server = new HttpServer(socket, api::dispatch);
+    HttpServer server = new HttpServer(socket, handler);
     server.acceptor.start();
     return server;
   }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Traffic;
+import dev.ordeal.harness.internal.links.ControlAddress;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,9 @@ public final class LinkMesh implements Network, AutoCloseable {
   }
 
   public static LinkMesh open(HostPort control, Collection<String> nodes, LinkLayout layout) {
-    return new LinkMesh(dev.ordeal.harness.internal.links.LinkMesh.open(control, nodes, layout));
+    return new LinkMesh(
+        dev.ordeal.harness.internal.links.LinkMesh.open(
+            ControlAddress.open(control), nodes, layout));
   }
 
   public HostPort listening(String from, String to) {

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.links;
 
-import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.results.internal.environment.Daemons;
@@ -26,20 +25,26 @@ final class ControlApi implements AutoCloseable {
    */
   private static final int CALLERS = 4;
 
-  private final HostPort address;
+  private final ControlAddress address;
   private final Duration bound;
   private final ExecutorService callers;
 
-  ControlApi(HostPort address, Duration bound) {
+  ControlApi(ControlAddress address, Duration bound) {
     this.address = address;
     this.bound = bound;
     this.callers =
-        Executors.newFixedThreadPool(CALLERS, Daemons.named("ordeal-toxiproxy-" + address.port()));
+        Executors.newFixedThreadPool(
+            CALLERS, Daemons.named("ordeal-toxiproxy-" + address.server().port()));
   }
 
-  /** Returns a new client. Clients are cheap but not thread-safe. */
+  /**
+   * Returns a new client. Clients are cheap but not thread-safe. A client joins its host, a colon
+   * and its port to a URL, so a host that ends with a path makes it send a secret.
+   */
   ToxiproxyClient client() {
-    return new ToxiproxyClient(address.host(), address.port());
+    var server = address.server();
+    var host = address.prefix().isEmpty() ? server.host() : server + address.prefix();
+    return new ToxiproxyClient(host, server.port());
   }
 
   /** Makes a single call; see {@link #all}. */

@@ -61,7 +61,8 @@ public final class LinkMesh implements Network, AutoCloseable {
   private boolean isJoint;
   private boolean closed;
 
-  private LinkMesh(HostPort control, Collection<String> nodes, LinkLayout layout, Duration bound) {
+  private LinkMesh(
+      ControlAddress control, Collection<String> nodes, LinkLayout layout, Duration bound) {
     this.layout = layout;
     this.control = new ControlApi(control, bound);
     this.api = new OrdealApi(control, bound);
@@ -77,13 +78,13 @@ public final class LinkMesh implements Network, AutoCloseable {
    * @param nodes the names of the nodes, without spaces or slashes
    * @throws SetupFailure if the server does not respond or a proxy cannot listen
    */
-  public static LinkMesh open(HostPort control, Collection<String> nodes, LinkLayout layout) {
+  public static LinkMesh open(ControlAddress control, Collection<String> nodes, LinkLayout layout) {
     return open(control, nodes, layout, BOUND, true);
   }
 
   /** Creates the proxies with the given timeout, and with atomic changes only if requested. */
   static LinkMesh open(
-      HostPort control,
+      ControlAddress control,
       Collection<String> nodes,
       LinkLayout layout,
       Duration bound,

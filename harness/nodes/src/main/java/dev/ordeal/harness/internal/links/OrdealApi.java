@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.links;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonParser;
-import dev.ordeal.harness.cluster.HostPort;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -15,10 +14,10 @@ import java.time.Duration;
  * does not support.
  */
 final class OrdealApi {
-  private final HostPort address;
+  private final ControlAddress address;
   private final Duration bound;
 
-  OrdealApi(HostPort address, Duration bound) {
+  OrdealApi(ControlAddress address, Duration bound) {
     this.address = address;
     this.bound = bound;
   }
@@ -55,20 +54,21 @@ final class OrdealApi {
   }
 
   private HttpURLConnection call(String path) throws IOException {
-    var url = URI.create("http://" + address + path).toURL();
+    var url = URI.create("http://" + address.server() + address.prefix() + path).toURL();
     var call = (HttpURLConnection) url.openConnection();
     call.setConnectTimeout((int) bound.toMillis());
     call.setReadTimeout((int) bound.toMillis());
     return call;
   }
 
-  private static JsonElement read(HttpURLConnection call) throws IOException {
+  private JsonElement read(HttpURLConnection call) throws IOException {
     boolean isRefused = call.getResponseCode() >= HttpURLConnection.HTTP_BAD_REQUEST;
     try (var body = isRefused ? call.getErrorStream() : call.getInputStream()) {
       var text = body == null ? "" : new String(body.readAllBytes(), StandardCharsets.UTF_8);
       if (isRefused) {
+        var path = call.getURL().getFile().substring(address.prefix().length());
         throw new IOException(
-            call.getURL() + " responded with status " + call.getResponseCode() + ": " + text);
+            path + " responded with status " + call.getResponseCode() + ": " + text);
       }
       return text.isEmpty() ? JsonNull.INSTANCE : JsonParser.parseString(text);
     }

@@ -6,10 +6,10 @@ import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.reaper.AbandonedData;
 import dev.ordeal.harness.internal.reaper.OrphanSweep;
+import dev.ordeal.toxiproxy.internal.access.Secret;
 import dev.ordeal.toxiproxy.internal.gateway.GatewayClient;
 import dev.ordeal.toxiproxy.internal.gateway.GatewayMain;
 import dev.ordeal.toxiproxy.internal.gateway.LocalPort;
-import dev.ordeal.toxiproxy.internal.gateway.Secret;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.net.UnixDomainSocketAddress;
@@ -46,7 +46,7 @@ public final class PortMirror implements AutoCloseable {
     folder = Files.createTempDirectory("ordeal-relay");
     AbandonedData.entrust(folder);
     socket = folder.resolve("socket");
-    gateway = new GatewayClient(UnixDomainSocketAddress.of(socket), secret);
+    gateway = new GatewayClient(UnixDomainSocketAddress.of(socket), secret, Optional.empty());
   }
 
   /**

@@ -3,10 +3,12 @@ package dev.ordeal.harness.internal.services;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.links.ControlAddress;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import dev.ordeal.harness.internal.links.LinkMesh;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
+import dev.ordeal.toxiproxy.internal.access.Secret;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -40,13 +42,14 @@ public final class LocalLinks implements LinkServer {
   /** Starts a proxy server, and creates the links. */
   public LocalLinks(Routes routes, long seed) {
     this.routes = routes;
+    var secret = Secret.random();
     try {
-      server = ToxiproxyServer.builder().seed(seed).start();
+      server = ToxiproxyServer.builder().seed(seed).secretDigest(secret.digest()).start();
     } catch (IOException failure) {
       throw new SetupFailure("cannot start the proxy server: " + failure.getMessage(), failure);
     }
     try {
-      var control = new HostPort(LoopbackPorts.HOST, server.port());
+      var control = ControlAddress.guarded(new HostPort(LoopbackPorts.HOST, server.port()), secret);
       mesh = LinkMesh.open(control, routes.nodes(), new Layout(routes));
     } catch (RuntimeException failure) {
       server.close();

@@ -35,7 +35,8 @@ class JointChangeTest {
   void open() throws IOException {
     server = ToxiproxyServer.builder().start();
     var layout = new LoopbackLayout(to -> new HostPort("127.0.0.1", 9));
-    mesh = LinkMesh.open(new HostPort("127.0.0.1", server.port()), NODES, layout);
+    mesh =
+        LinkMesh.open(ControlAddress.open(new HostPort("127.0.0.1", server.port())), NODES, layout);
   }
 
   @AfterEach

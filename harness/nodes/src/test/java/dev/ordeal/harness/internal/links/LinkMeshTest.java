@@ -84,8 +84,8 @@ class LinkMeshTest {
     }
   }
 
-  private HostPort control() {
-    return new HostPort("127.0.0.1", server.port());
+  private ControlAddress control() {
+    return ControlAddress.open(new HostPort("127.0.0.1", server.port()));
   }
 
   private LinkLayout layout() {
@@ -365,7 +365,7 @@ class LinkMeshTest {
   @Test
   void a_server_that_hangs_is_named_instead_of_waited_for() throws Exception {
     try (var silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
-      var control = new HostPort("127.0.0.1", silent.getLocalPort());
+      var control = ControlAddress.open(new HostPort("127.0.0.1", silent.getLocalPort()));
       assertThatThrownBy(
               () -> LinkMesh.open(control, NODES, layout(), Duration.ofMillis(200), true))
           .isInstanceOf(SetupFailure.class)

@@ -50,7 +50,11 @@ class TcpProbesTest {
     echo = new EchoPeer();
     server = ToxiproxyServer.builder().start();
     var layout = new LoopbackLayout(to -> echo.listen());
-    mesh = LinkMesh.open(new HostPort("127.0.0.1", server.port()), List.of("n1", "n2"), layout);
+    mesh =
+        LinkMesh.open(
+            ControlAddress.open(new HostPort("127.0.0.1", server.port())),
+            List.of("n1", "n2"),
+            layout);
   }
 
   @AfterEach

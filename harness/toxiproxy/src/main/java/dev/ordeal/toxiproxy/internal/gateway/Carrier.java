@@ -10,15 +10,22 @@ import java.net.StandardSocketOptions;
 import java.net.UnixDomainSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
+import java.nio.channels.WritableByteChannel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
 
 /** The connection between the two ends of a {@link Tunnel}, over TCP or a Unix socket. */
 final class Carrier implements Closeable {
   private final SocketChannel channel;
+  private ReadableByteChannel source;
+  private WritableByteChannel sink;
 
   /** Work that may block on the connection. */
   interface Work<T> {
@@ -27,6 +34,8 @@ final class Carrier implements Closeable {
 
   Carrier(SocketChannel channel) {
     this.channel = channel;
+    this.source = channel;
+    this.sink = channel;
   }
 
   /** Returns a carrier that can connect to this address. */
@@ -43,6 +52,18 @@ final class Carrier implements Closeable {
     } catch (UnresolvedAddressException unknown) {
       throw new UnknownHostException(address.toString());
     }
+  }
+
+  /** Performs a TLS handshake on a TCP connection that has carried nothing yet. */
+  synchronized void encrypt(SSLContext tls, boolean isClient) throws IOException {
+    disableDelay();
+    var socket = channel.socket();
+    var secure =
+        (SSLSocket) tls.getSocketFactory().createSocket(socket, "gateway", socket.getPort(), true);
+    secure.setUseClientMode(isClient);
+    secure.startHandshake();
+    source = Channels.newChannel(secure.getInputStream());
+    sink = Channels.newChannel(secure.getOutputStream());
   }
 
   /** Closes the connection if the work takes too long. A Unix socket has no timeout of its own. */
@@ -80,7 +101,7 @@ final class Carrier implements Closeable {
 
           @Override
           public int read(byte[] into, int offset, int length) throws IOException {
-            return channel.read(ByteBuffer.wrap(into, offset, length));
+            return source.read(ByteBuffer.wrap(into, offset, length));
           }
         });
   }
@@ -88,7 +109,7 @@ final class Carrier implements Closeable {
   /** Writes all bytes, without interleaving them with those of another thread. */
   synchronized void send(ByteBuffer bytes) throws IOException {
     while (bytes.hasRemaining()) {
-      channel.write(bytes);
+      sink.write(bytes);
     }
   }
 

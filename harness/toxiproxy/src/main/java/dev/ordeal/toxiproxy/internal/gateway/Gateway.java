@@ -1,5 +1,10 @@
 package dev.ordeal.toxiproxy.internal.gateway;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.ordeal.toxiproxy.internal.access.Secret;
+import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
+import dev.ordeal.toxiproxy.internal.certificates.Trust;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +19,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * The server end of the gateway. A client sends the {@link Secret} and a {@link Target}, and its
@@ -33,24 +40,28 @@ public final class Gateway implements AutoCloseable {
   private final Semaphore unauthenticated = new Semaphore(MAX_UNAUTHENTICATED);
   private final Map<Integer, ServerSocket> inbound = new HashMap<>();
   private final String digest;
+  private final Optional<SSLContext> tls;
 
-  private Gateway(ServerSocketChannel server, String digest) {
+  private Gateway(ServerSocketChannel server, String digest, Optional<TlsIdentity> identity) {
     this.server = server;
     this.digest = digest;
+    this.tls = identity.map(own -> Trust.context(own.keyManagers(), new TrustManager[0]));
   }
 
   /**
    * Starts a gateway on a TCP port or a Unix socket.
    *
    * @param digest the {@linkplain Secret#digest digest} of the secret that clients must present
+   * @param identity the key with which the gateway encrypts all connections, if it does
    * @throws IOException if the address cannot be bound
    */
-  public static Gateway start(SocketAddress address, String digest) throws IOException {
+  public static Gateway start(SocketAddress address, String digest, Optional<TlsIdentity> identity)
+      throws IOException {
     var server =
         address instanceof UnixDomainSocketAddress
             ? ServerSocketChannel.open(StandardProtocolFamily.UNIX)
             : ServerSocketChannel.open();
-    var gateway = new Gateway(server, digest);
+    var gateway = new Gateway(server, digest, identity);
     try {
       server.bind(address, Sockets.BACKLOG);
     } catch (IOException failure) {
@@ -74,16 +85,20 @@ public final class Gateway implements AutoCloseable {
             .ifPresentOrElse(target -> serve(client, target), () -> sockets.release(client)));
   }
 
-  /** Only digests are compared, so the time that the comparison takes reveals nothing secret. */
   private Optional<Target> authenticate(Carrier client) {
     var in = client.input();
     try {
       return client.within(
           HEADER,
-          () ->
-              Secret.read(in).digest().equals(digest)
-                  ? Optional.of(Target.read(in))
-                  : Optional.empty());
+          () -> {
+            if (tls.isPresent()) {
+              client.encrypt(tls.get(), false);
+            }
+            var presented = new String(in.readNBytes(Secret.LENGTH), US_ASCII);
+            return Secret.matches(presented, digest)
+                ? Optional.of(Target.read(in))
+                : Optional.empty();
+          });
     } catch (IOException incomplete) {
       return Optional.empty();
     } finally {

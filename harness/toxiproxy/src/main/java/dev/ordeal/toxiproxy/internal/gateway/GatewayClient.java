@@ -1,5 +1,8 @@
 package dev.ordeal.toxiproxy.internal.gateway;
 
+import dev.ordeal.toxiproxy.internal.access.Secret;
+import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
+import dev.ordeal.toxiproxy.internal.certificates.Trust;
 import dev.ordeal.toxiproxy.proxy.internal.ports.ListenPorts;
 import dev.ordeal.toxiproxy.proxy.internal.ports.UpstreamPorts;
 import java.io.ByteArrayOutputStream;
@@ -15,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
 
 /**
  * The client end of a {@link Gateway}. It makes addresses behind the gateway available on local
@@ -27,14 +32,20 @@ public final class GatewayClient implements AutoCloseable {
 
   private final SocketAddress gateway;
   private final Secret secret;
+  private final Optional<SSLContext> tls;
   private final Sockets sockets = new Sockets();
   private final List<LocalPort> ports = new ArrayList<>();
   private boolean isClosed;
 
-  /** Creates a client of the gateway at this address. It does not connect yet. */
-  public GatewayClient(SocketAddress gateway, Secret secret) {
+  /**
+   * Creates a client of the gateway at this address. It does not connect yet.
+   *
+   * @param identity the gateway's key, if it encrypts. The secret is sent to no server without it.
+   */
+  public GatewayClient(SocketAddress gateway, Secret secret, Optional<TlsIdentity> identity) {
     this.gateway = gateway;
     this.secret = secret;
+    this.tls = identity.map(its -> Trust.context(new KeyManager[0], Trust.only(List.of(its))));
   }
 
   /** Returns whether the gateway accepts the secret and can connect to the target in time. */
@@ -156,11 +167,19 @@ public final class GatewayClient implements AutoCloseable {
   private Carrier connect(Target target, Duration timeout) throws IOException {
     var bytes = new ByteArrayOutputStream();
     var header = new DataOutputStream(bytes);
-    secret.write(header);
+    header.writeBytes(secret.text());
     target.write(header);
     var framed = sockets.add(Carrier.open(gateway));
     try {
       framed.connect(gateway, timeout);
+      if (tls.isPresent()) {
+        framed.within(
+            timeout,
+            () -> {
+              framed.encrypt(tls.get(), true);
+              return true;
+            });
+      }
       framed.send(ByteBuffer.wrap(bytes.toByteArray()));
       return framed;
     } catch (IOException failure) {

@@ -1,5 +1,6 @@
 package dev.ordeal.toxiproxy.internal.gateway;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,8 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.testing.Resets;
 import dev.ordeal.testing.UnixSockets;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
+import dev.ordeal.toxiproxy.internal.access.Secret;
+import dev.ordeal.toxiproxy.internal.certificates.SelfSigned;
+import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -20,6 +25,8 @@ import java.net.SocketException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -28,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the gateway behind a relay that, like Docker's port mapper, turns resets into closes. */
 class GatewayTest {
@@ -36,8 +44,11 @@ class GatewayTest {
 
   private enum Transport {
     TCP,
+    TLS,
     UNIX
   }
+
+  private static final Optional<TlsIdentity> KEY = newKey();
 
   @TempDir private Path folder;
   private final Secret secret = Secret.random();
@@ -50,14 +61,28 @@ class GatewayTest {
   @BeforeEach
   void start() throws IOException {
     proxies = ToxiproxyServer.builder().start();
-    gateway = Gateway.start(new InetSocketAddress(LOOPBACK, 0), secret.digest());
-    var mapper =
-        new ToxiproxyClient(LocalPort.HOST, proxies.port())
-            .createProxy("mapper", "127.0.0.1:0", "127.0.0.1:" + gateway.port());
-    published = new InetSocketAddress(LOOPBACK, Integer.parseInt(mapper.getListen().split(":")[1]));
-    client = new GatewayClient(published, secret);
+    publish(Optional.empty());
     server = new ServerSocket(0, 0, LOOPBACK);
     server.setSoTimeout((int) TIMEOUT.toMillis());
+  }
+
+  private void publish(Optional<TlsIdentity> key) throws IOException {
+    gateway = Gateway.start(new InetSocketAddress(LOOPBACK, 0), secret.digest(), key);
+    var mapper =
+        new ToxiproxyClient(LocalPort.HOST, proxies.port())
+            .createProxy("mapper" + gateway.port(), "127.0.0.1:0", "127.0.0.1:" + gateway.port());
+    published = new InetSocketAddress(LOOPBACK, Integer.parseInt(mapper.getListen().split(":")[1]));
+    client = new GatewayClient(published, secret, key);
+  }
+
+  private void encrypt() throws IOException {
+    client.close();
+    gateway.close();
+    publish(KEY);
+  }
+
+  private static Optional<TlsIdentity> newKey() {
+    return Optional.of(SelfSigned.generate(List.of("gateway")));
   }
 
   @AfterEach
@@ -88,8 +113,10 @@ class GatewayTest {
       client.close();
       gateway.close();
       var socket = UnixDomainSocketAddress.of(folder.resolve("s"));
-      gateway = Gateway.start(socket, secret.digest());
-      client = new GatewayClient(socket, secret);
+      gateway = Gateway.start(socket, secret.digest(), Optional.empty());
+      client = new GatewayClient(socket, secret, Optional.empty());
+    } else if (transport == Transport.TLS) {
+      encrypt();
     }
     return tunnel();
   }
@@ -140,7 +167,7 @@ class GatewayTest {
 
   @Test
   void another_secret_cannot_control_the_proxies() throws IOException {
-    try (var unauthorized = new GatewayClient(published, Secret.random())) {
+    try (var unauthorized = new GatewayClient(published, Secret.random(), Optional.empty())) {
       int port = unauthorized.forward(0, at(proxies.port())).port();
 
       assertThat(unauthorized.reaches(at(proxies.port()), TIMEOUT)).isFalse();
@@ -148,6 +175,59 @@ class GatewayTest {
           .isInstanceOf(IOException.class);
     }
     assertThat(client.reaches(at(proxies.port()), TIMEOUT)).isTrue();
+  }
+
+  @Test
+  void an_encrypting_gateway_requires_the_secret_and_tls_and_its_client_requires_the_key()
+      throws IOException {
+    encrypt();
+    var target = at(proxies.port());
+    try (var wrongSecret = new GatewayClient(published, Secret.random(), KEY);
+        var clearText = new GatewayClient(published, secret, Optional.empty());
+        var ofAnotherKey = new GatewayClient(published, secret, newKey())) {
+      assertThat(List.of(wrongSecret, clearText, ofAnotherKey))
+          .noneMatch(other -> other.reaches(target, TIMEOUT));
+    }
+    assertThat(client.reaches(target, TIMEOUT)).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void the_secret_and_the_data_can_be_read_on_the_way_only_without_a_key(boolean isEncrypted)
+      throws IOException {
+    if (isEncrypted) {
+      encrypt();
+    }
+    var seen = new ByteArrayOutputStream();
+    try (var tap = new ServerSocket(0, 0, LOOPBACK);
+        var tapped =
+            new GatewayClient(tap.getLocalSocketAddress(), secret, KEY.filter(_ -> isEncrypted));
+        var near = connect(tapped.forward(0, at(server.getLocalPort())).port());
+        var toClient = tap.accept();
+        var toGateway = connect(gateway.port())) {
+      Thread.startVirtualThread(() -> copy(toClient, toGateway, seen));
+      Thread.startVirtualThread(() -> copy(toGateway, toClient, seen));
+      near.getOutputStream().write("the payload".getBytes(UTF_8));
+      try (var far = server.accept()) {
+        assertThat(far.getInputStream().readNBytes(11)).asString(UTF_8).isEqualTo("the payload");
+      }
+    }
+
+    var text = seen.toString(ISO_8859_1);
+    assertThat(List.of(text.contains(secret.text()), text.contains("the payload")))
+        .containsOnly(!isEncrypted);
+  }
+
+  private static void copy(Socket from, Socket to, ByteArrayOutputStream seen) {
+    var data = new byte[1024];
+    try {
+      for (int length; (length = from.getInputStream().read(data)) >= 0; ) {
+        seen.write(data, 0, length);
+        to.getOutputStream().write(data, 0, length);
+      }
+    } catch (IOException closed) {
+      Sockets.closeQuietly(to);
+    }
   }
 
   @Test
@@ -200,10 +280,11 @@ class GatewayTest {
     }
   }
 
-  @Test
-  void a_gateway_that_never_responds_is_given_up() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_gateway_that_never_responds_is_given_up(boolean isEncrypted) {
     var address = new InetSocketAddress(LOOPBACK, server.getLocalPort());
-    try (var waiting = new GatewayClient(address, secret)) {
+    try (var waiting = new GatewayClient(address, secret, KEY.filter(_ -> isEncrypted))) {
       assertThat(waiting.reaches(at(1), Duration.ofMillis(50))).isFalse();
     }
   }

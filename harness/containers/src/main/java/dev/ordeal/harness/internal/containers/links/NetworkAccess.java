@@ -1,12 +1,14 @@
 package dev.ordeal.harness.internal.containers.links;
 
 import dev.ordeal.harness.cluster.HostPort;
+import dev.ordeal.harness.internal.links.ControlAddress;
 import dev.ordeal.harness.internal.ports.Listening;
 import dev.ordeal.harness.internal.ports.LoopbackPorts;
+import dev.ordeal.toxiproxy.internal.access.Secret;
+import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
 import dev.ordeal.toxiproxy.internal.gateway.GatewayClient;
 import dev.ordeal.toxiproxy.internal.gateway.GatewayMain;
 import dev.ordeal.toxiproxy.internal.gateway.LocalPort;
-import dev.ordeal.toxiproxy.internal.gateway.Secret;
 import dev.ordeal.toxiproxy.internal.gateway.Target;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,27 +32,32 @@ public final class NetworkAccess implements AutoCloseable {
 
   private final GatewayClient gateway;
   private final HostPort gatewayAddress;
+  private final Secret secret;
   private final boolean isDirect;
   private final LoopbackPorts reserved = new LoopbackPorts();
   private final Map<Target, LocalPort> ports = new ConcurrentHashMap<>();
 
-  private NetworkAccess(GatewayClient gateway, HostPort gatewayAddress, boolean isDirect) {
-    this.gateway = gateway;
+  /**
+   * Creates an access, which does not connect yet.
+   *
+   * @param isDirect whether the address is the container's own, rather than a published port
+   * @param identity the gateway's key, if it encrypts
+   */
+  NetworkAccess(
+      HostPort gatewayAddress, boolean isDirect, Secret secret, Optional<TlsIdentity> identity) {
+    var address = new InetSocketAddress(gatewayAddress.host(), gatewayAddress.port());
+    this.gateway = new GatewayClient(address, secret, identity);
+    this.secret = secret;
     this.gatewayAddress = gatewayAddress;
     this.isDirect = isDirect;
   }
 
-  /**
-   * Connects to a gateway, or returns empty if it or the API behind it does not respond.
-   *
-   * @param isDirect whether the address is the container's own, rather than a published port
-   */
-  static Optional<NetworkAccess> connect(HostPort address, boolean isDirect, Secret secret) {
-    var gateway = new GatewayClient(new InetSocketAddress(address.host(), address.port()), secret);
-    if (gateway.reaches(GatewayMain.API, RESPONSE)) {
-      return Optional.of(new NetworkAccess(gateway, address, isDirect));
+  /** Returns this access if a server behind the gateway responds. Otherwise, it is closed. */
+  Optional<NetworkAccess> ifReaching(Target server) {
+    if (gateway.reaches(server, RESPONSE)) {
+      return Optional.of(this);
     }
-    gateway.close();
+    close();
     return Optional.empty();
   }
 
@@ -63,9 +70,9 @@ public final class NetworkAccess implements AutoCloseable {
     return gatewayAddress;
   }
 
-  /** Returns a loopback address of the proxies' API, which needs no secret. */
-  HostPort control() {
-    return local(GatewayMain.API);
+  /** Returns a loopback address of the proxies' API. */
+  ControlAddress control() {
+    return ControlAddress.guarded(local(GatewayMain.API), secret);
   }
 
   /** Returns the address at which clients reach the proxy on a port of the container. */

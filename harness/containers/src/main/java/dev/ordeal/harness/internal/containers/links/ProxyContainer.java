@@ -14,8 +14,10 @@ import dev.ordeal.harness.internal.containers.engine.Labels;
 import dev.ordeal.harness.internal.containers.images.JavaImageBuilder;
 import dev.ordeal.harness.internal.containers.swarm.Fleet;
 import dev.ordeal.harness.internal.containers.swarm.Machine;
+import dev.ordeal.toxiproxy.internal.access.Secret;
+import dev.ordeal.toxiproxy.internal.certificates.SelfSigned;
+import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
 import dev.ordeal.toxiproxy.internal.gateway.GatewayMain;
-import dev.ordeal.toxiproxy.internal.gateway.Secret;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -24,21 +26,24 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.testcontainers.containers.GenericContainer;
+import org.testcontainers.images.builder.Transferable;
 
 /**
  * The container that runs the proxy server on one machine of a cluster.
  *
  * <p>The server's API listens on the container's loopback interface, where neither nodes nor other
  * hosts can reach it. The only published port is that of a gateway, which requires a secret that
- * exists only in this JVM. The original Toxiproxy runs in a second container, which shares the
- * network namespace of the first.
+ * exists only in this JVM, and which encrypts if the engine is remote. The original Toxiproxy runs
+ * in a second container, which shares the network namespace of the first.
  */
 final class ProxyContainer {
   private static final Duration START = Duration.ofSeconds(60);
   private static final Duration POLL = Duration.ofMillis(50);
+  private static final int OWNER_READS = 0100400;
 
   private final Engine engine;
   private final Secret secret = Secret.random();
+  private final Optional<TlsIdentity> identity;
   private final GenericContainer<?> container;
   private final Optional<GenericContainer<?>> original;
 
@@ -54,6 +59,13 @@ final class ProxyContainer {
         Images.container(image(fleet.first()))
             .withCommand(command.toArray(String[]::new))
             .withExposedPorts(GatewayMain.PORT);
+    this.identity =
+        Engine.isLocal(engine.host())
+            ? Optional.empty()
+            : Optional.of(SelfSigned.generate(List.of("gateway")));
+    identity
+        .map(own -> Transferable.of(own.certificatePem() + own.privateKeyPem(), OWNER_READS))
+        .ifPresent(file -> container.withCopyToContainer(file, GatewayMain.IDENTITY));
     all().forEach(one -> fleet.provide(one, machine));
   }
 
@@ -65,7 +77,8 @@ final class ProxyContainer {
 
   private static GenericContainer<?> originalServer(String image) {
     return Images.container(image)
-        .withCommand("-host=" + GatewayMain.API.host(), "-port=" + GatewayMain.API.port());
+        .withCommand(
+            "-host=" + GatewayMain.ORIGINAL.host(), "-port=" + GatewayMain.ORIGINAL.port());
   }
 
   private Stream<GenericContainer<?>> all() {
@@ -140,7 +153,7 @@ final class ProxyContainer {
     if (direct.isPresent()) {
       return direct;
     }
-    var indirect = NetworkAccess.connect(published(), false, secret);
+    var indirect = access(published(), false);
     var late = connectDirectly(mayBeDirect && indirect.isPresent());
     late.flatMap(any -> indirect).ifPresent(NetworkAccess::close);
     return late.or(() -> indirect);
@@ -151,7 +164,12 @@ final class ProxyContainer {
         .findFirst()
         .map(network -> Objects.requireNonNullElse(network.getIpAddress(), ""))
         .filter(address -> isAllowed && !address.isEmpty())
-        .flatMap(at -> NetworkAccess.connect(new HostPort(at, GatewayMain.PORT), true, secret));
+        .flatMap(at -> access(new HostPort(at, GatewayMain.PORT), true));
+  }
+
+  private Optional<NetworkAccess> access(HostPort gateway, boolean isDirect) {
+    return new NetworkAccess(gateway, isDirect, secret, identity)
+        .ifReaching(original.isPresent() ? GatewayMain.ORIGINAL : GatewayMain.API);
   }
 
   private HostPort published() {
