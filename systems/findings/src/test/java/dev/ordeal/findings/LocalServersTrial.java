@@ -18,6 +18,7 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.junit.RequiresContainers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,6 +140,59 @@ class LocalServersTrial {
       try (var connection = factory.newConnection()) {
         assertThat(connection.getChannelMax()).isEqualTo(77);
         assertThat(connection.getHeartbeat()).isEqualTo(33);
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("real")
+  @Requires(program = "mongod", conda = "mongodb")
+  void a_client_of_mongodb_cannot_choose_where_it_writes() throws Exception {
+    try (var cluster = open(Service.mongodb("db"), "db");
+        var client = MongoClients.create("mongodb://" + cluster.nodes().getFirst().hostPort())) {
+      String outside = folder.resolve("outside").toString();
+      for (Document command :
+          List.of(
+              new Document("setParameter", 1)
+                  .append("diagnosticDataCollectionDirectoryPath", outside),
+              new Document("startTrafficRecording", 1).append("destination", outside),
+              new Document("eval", "1"))) {
+        assertThatThrownBy(() -> client.getDatabase("admin").runCommand(command), "%s", command)
+            .isInstanceOf(MongoException.class);
+      }
+    }
+  }
+
+  /** The stand-in has no modules. A server that tries to load this one names it, and exits. */
+  @Test
+  @Tag("ci")
+  @Tag("engine")
+  @RequiresContainers
+  @Requires(program = "redis-server", debian = "redis-server")
+  void a_replicated_redis_loads_the_modules_of_its_image() {
+    String module = "/usr/local/lib/redis/modules/search.so";
+    var db = Server.REDIS.container("db").file(module, "no library").replicated();
+    assertThatThrownBy(() -> open(db, "db").close())
+        .hasMessageContaining("Can't load module from " + module);
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("real")
+  @RequiresContainers
+  @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
+  void a_replicated_rabbitmq_has_the_plugins_of_its_image() throws Exception {
+    var mq =
+        Server.RABBITMQ
+            .container("mq")
+            .file("/etc/rabbitmq/enabled_plugins", "[rabbitmq_consistent_hash_exchange].");
+    try (var cluster = open(mq.replicated(), "mq")) {
+      var factory = new ConnectionFactory();
+      factory.setUri("amqp://guest:guest@" + cluster.nodes().getFirst().hostPort());
+      try (var connection = factory.newConnection()) {
+        assertThat(connection.createChannel().exchangeDeclare("jobs", "x-consistent-hash"))
+            .isNotNull();
       }
     }
   }

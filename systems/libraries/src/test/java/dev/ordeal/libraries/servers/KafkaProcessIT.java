@@ -3,8 +3,10 @@ package dev.ordeal.libraries.servers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
+import dev.ordeal.harness.cluster.services.RemoteForms;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import dev.ordeal.workloads.internal.RowList;
@@ -13,8 +15,16 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,6 +59,45 @@ class KafkaProcessIT {
       assertThat(List.<Object>copyOf(second.keys().observe(broker))).containsExactly("2");
       assertThatThrownBy(() -> Topic.of("kafka", "event").keys().observe(broker))
           .hasMessageContainingAll("the topic event does not exist", "[events]");
+    }
+  }
+
+  /** Each internal topic has three replicas by default, and cannot be created on one broker. */
+  @Test
+  void a_single_broker_serves_a_share_consumer() throws Exception {
+    try (var cluster = Clusters.open(Stack.of(Service.kafka("kafka")), folder)) {
+      assertServesNewProtocols(cluster.nodes().getFirst().hostPort());
+    }
+  }
+
+  /** Runs the command of a host on this machine, where it needs only its files and ports. */
+  @Test
+  @Tag("long")
+  void a_broker_on_a_host_has_the_features_of_its_version() throws Exception {
+    var broker = Service.kafka("kafka").replicated();
+    try (var cluster = Clusters.open(Stack.of(RemoteForms.of(broker)), folder)) {
+      Clusters.restart(cluster, "kafka-1");
+      assertServesNewProtocols(cluster.nodes().getFirst().hostPort());
+    }
+  }
+
+  private static void assertServesNewProtocols(HostPort broker) throws Exception {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", broker.toString(), "group.id", "workers");
+    var text = new StringDeserializer();
+    try (var admin = Admin.create(settings);
+        var producer =
+            new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        var consumer = new KafkaShareConsumer<>(settings, text, text)) {
+      assertThat(admin.describeFeatures().featureMetadata().get().finalizedFeatures())
+          .containsKeys("group.version", "transaction.version", "share.version");
+      consumer.subscribe(List.of("jobs"));
+      // A new share group begins at the end of its topic.
+      long end = System.nanoTime() + Duration.ofMinutes(3).toNanos();
+      do {
+        assertThat(end - System.nanoTime()).as("time left for a record").isPositive();
+        producer.send(new ProducerRecord<>("jobs", "job")).get();
+      } while (consumer.poll(Duration.ofSeconds(1)).isEmpty());
     }
   }
 

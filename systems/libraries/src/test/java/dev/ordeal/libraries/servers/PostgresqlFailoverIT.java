@@ -21,7 +21,7 @@ class PostgresqlFailoverIT extends SqlFailoverMatrix {
   @BeforeAll
   void open(@TempDir Path folder) throws Exception {
     Clusters.assumePostgresql();
-    cluster = Clusters.open(Stack.of(Service.postgres("db")), folder);
+    cluster = Clusters.open(Stack.of(Service.postgres("db").withAdminAccess()), folder);
     var certificate = TlsCertificate.generate();
     try (var connection = connect("")) {
       text(

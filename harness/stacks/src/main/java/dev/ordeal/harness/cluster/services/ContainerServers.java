@@ -38,6 +38,14 @@ final class ContainerServers {
       log4j.appender.out.layout=org.apache.log4j.TTCCLayout
       """;
 
+  /** The modules that the entrypoints of {@code redis} and of Redis Stack load. */
+  private static final String REDIS_MODULES =
+      "/usr/local/lib/redis/modules/*.so"
+          + " /opt/redis-stack/lib/redisearch.so /opt/redis-stack/lib/rejson.so"
+          + " /opt/redis-stack/lib/redistimeseries.so /opt/redis-stack/lib/redisbloom.so";
+
+  private static final String RABBITMQ_PLUGINS = "/etc/rabbitmq/enabled_plugins";
+
   private ContainerServers() {}
 
   /** Returns a copy of a container's service that runs the server, and keeps its other options. */
@@ -46,9 +54,10 @@ final class ContainerServers {
     Service local =
         switch (server) {
           case POSTGRESQL -> LocalServers.postgres(name);
-          case REDIS -> LocalServers.redis(name);
+          case REDIS -> LocalServers.redis(name).environment("ORDEAL_MODULES", REDIS_MODULES);
           case MONGODB -> LocalServers.mongodb(name);
-          case RABBITMQ -> LocalServers.rabbitmq(name);
+          case RABBITMQ ->
+              LocalServers.rabbitmq(name).environment("ORDEAL_PLUGINS", RABBITMQ_PLUGINS);
           case KAFKA -> kafka(name);
           case MARIADB -> throw new IllegalArgumentException(ReplicatedServers.NO_MYSQL);
         };

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  */
 record KafkaLaunchSteps(List<String> format) implements LaunchSteps {
   static final String SETTINGS_FILE = "server.properties";
-  static final String FOLDER = "log";
+  private static final String FOLDER = "log";
 
   /** The settings that are fixed when the storage is formatted. */
   private static final List<String> FIXED = List.of("log.dirs", "metadata.log.dir", "node.id");

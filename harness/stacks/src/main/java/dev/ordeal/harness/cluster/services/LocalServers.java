@@ -8,6 +8,7 @@ import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.servers.KafkaLauncher;
 import dev.ordeal.harness.internal.servers.MongoAdmin;
 import dev.ordeal.harness.internal.services.KnownServer;
 import dev.ordeal.harness.internal.services.LaunchSteps;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,6 +49,18 @@ final class LocalServers {
           "-XX:+UseSerialGC",
           "-XX:TieredStopAtLevel=1",
           "-Dlogback.configurationFile=logback-test.xml");
+
+  /**
+   * Gives RabbitMQ its cookie, with which a client of the distribution port can run any code.
+   * Erlang would derive one from the time. It is not in a given file, which other users may be able
+   * to read.
+   */
+  static final String WRITE_COOKIE =
+      """
+      rm -f .erlang.cookie && (umask 077; printf %s "$ORDEAL_COOKIE_SECRET" >.erlang.cookie) || exit
+      """;
+
+  private static final String COOKIE = UUID.randomUUID().toString();
 
   /** Runs a private port mapper for as long as the broker. Erlang would leave a shared daemon. */
   private static final String WITH_EPMD =
@@ -81,7 +95,10 @@ final class LocalServers {
         installed(name, new InstalledServer("postgres", InstalledPrograms::postgres, steps))
             .arguments("-h", "${host}", "-p", "${port}")
             .port(5432);
-    return known(KnownServer.POSTGRESQL, service, "jdbc:postgresql://%s/postgres?user=postgres");
+    return known(
+        KnownServer.POSTGRESQL,
+        PostgresAccess.withFiles(service),
+        "jdbc:postgresql://%s/postgres?user=postgres");
   }
 
   static Service mysql(String name) {
@@ -90,10 +107,13 @@ final class LocalServers {
         Service.process(name, place -> List.of(programs.mysql().toString()))
             .arguments("--bind-address=${host}", "--port=${port}", "--socket=")
             .arguments("--character-set-server=utf8mb4", "--init-file=${data}/ordeal.sql")
+            // With a binary log, only an administrator could otherwise create a trigger.
+            .arguments("--loose-log-bin-trust-function-creators=1")
+            .file(MysqlLaunchSteps.RESTRICTION_FILE, MysqlLaunchSteps.RESTRICTION)
             .file("ordeal.sql", "CREATE DATABASE IF NOT EXISTS test;\n")
             .port(3306)
             .startTimeout(SLOW_START);
-    var spec = service.spec().withLaunchSteps(new MysqlLaunchSteps(programs));
+    var spec = service.spec().withLaunchSteps(new MysqlLaunchSteps(programs, true));
     return known(KnownServer.MARIADB, service.with(spec), "jdbc:mysql://%s/test?user=root");
   }
 
@@ -114,11 +134,15 @@ final class LocalServers {
     var mapper = new InstalledServer("epmd", InstalledPrograms::epmd, LaunchSteps.PLAIN);
     var steps = new InstalledServer(RABBITMQ_SERVER, InstalledPrograms::rabbitmq, mapper);
     var service =
-        Service.process(name, "/bin/sh", "-c", WITH_EPMD, mapper.program(), steps.program())
+        Service.process(
+                name, "/bin/sh", "-c", WRITE_COOKIE + WITH_EPMD, mapper.program(), steps.program())
             .port(5672)
             .port("epmd", 4369)
             .port("distribution", 25_672)
             .environment("HOME", "${data}")
+            .environment("ORDEAL_COOKIE_SECRET", COOKIE)
+            // The archives of a run omit a given file.
+            .file(".erlang.cookie", "")
             .environment("ERL_AFLAGS", ERLANG_FLAGS)
             .environment("ERL_EPMD_ADDRESS", "${host}")
             .environment("ERL_EPMD_PORT", "${epmd.port}")
@@ -148,6 +172,8 @@ final class LocalServers {
             .arguments("--bind", "${host}", "--port", "${port}", "--appendonly", "yes")
             // By default, Redis postpones its writes for up to 2 s while a slow sync is in flight.
             .arguments("--appendfsync", "always")
+            // This is the default. Redis 6 lets any client write files, and rejects the option.
+            .arguments("--enable-protected-configs", "no")
             // With packets(), other nodes do not connect from loopback.
             .arguments("--protected-mode", "no");
     return known(KnownServer.REDIS, service.port(6379), "redis://%s");
@@ -184,26 +210,44 @@ final class LocalServers {
     return asKafka(service.with(ProcessRunner.sharingClasses(spec, broker)));
   }
 
+  /** Implements {@link Service#withAdminAccess}. */
+  static Service withAdminAccess(Service service, KnownServer server) {
+    return switch (server) {
+      case POSTGRESQL -> service.arguments("-c", PostgresAccess.ADMIN_ACCESS + "=on");
+      case MARIADB ->
+          service.with(
+              service
+                  .spec()
+                  .withLaunchSteps(new MysqlLaunchSteps(InstalledPrograms.local(), false)));
+      case REDIS ->
+          service
+              .environment("ORDEAL_ADMIN_ACCESS", "yes")
+              .arguments("--enable-protected-configs", "yes")
+              .arguments("--enable-debug-command", "yes", "--enable-module-command", "yes");
+      case KAFKA, MONGODB, RABBITMQ ->
+          throw new IllegalArgumentException(
+              "the clients of %s have all rights already: remove withAdminAccess()"
+                  .formatted(service.name()));
+    };
+  }
+
   /** Returns a copy of a broker's service that has its ports. */
   static Service asKafka(Service broker) {
     var service = broker.port(9092).port("controller", 9093).startTimeout(SLOW_START);
     return known(KnownServer.KAFKA, service, "%s");
   }
 
-  /** A host runs no launch steps, so its broker gets the file that the formatter would write. */
+  /** A host runs no launch steps, so its broker formats the storage itself. */
   static ServiceSpec remoteKafka(ServiceSpec local) {
     var classPath = ClassPathWords.of(JavaCommand.of(BROKER_CLASS).classPath());
-    return local
-        .withInitialFile(
-            KafkaLaunchSteps.FOLDER + "/meta.properties",
-            "version=1\nnode.id=${number}\ncluster.id=" + CLUSTER_ID + "\n")
-        .withCommand(place -> {
-          List<String> words = local.command().apply(place);
-          var main = words.subList(words.indexOf(BROKER_CLASS), words.size());
-          return Stream.of(List.of(HelperJvm.JAVA), BROKER_FLAGS, classPath, main)
-              .flatMap(List::stream)
-              .toList();
-        });
+    var launcher = List.of(KafkaLauncher.class.getName(), CLUSTER_ID);
+    return local.withCommand(place -> {
+      List<String> words = local.command().apply(place);
+      var arguments = words.subList(words.indexOf(BROKER_CLASS) + 1, words.size());
+      return Stream.of(List.of(HelperJvm.JAVA), BROKER_FLAGS, classPath, launcher, arguments)
+          .flatMap(List::stream)
+          .toList();
+    });
   }
 
   private static boolean isOnClassPath(String type) {
@@ -257,10 +301,13 @@ final class LocalServers {
         default.replication.factor=%3$d
         offsets.topic.replication.factor=%3$d
         transaction.state.log.replication.factor=%3$d
+        share.coordinator.state.topic.replication.factor=%3$d
         min.insync.replicas=%4$d
+        share.coordinator.state.topic.min.isr=%4$d
         transaction.state.log.min.isr=%4$d
         offsets.topic.num.partitions=3
         transaction.state.log.num.partitions=3
+        share.coordinator.state.topic.num.partitions=3
         log.cleaner.dedupe.buffer.size=8388608
         group.initial.rebalance.delay.ms=0
         """

@@ -7,8 +7,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Creates the system tables of MariaDB or MySQL, and runs it without the machine's settings. */
-record MysqlLaunchSteps(InstalledPrograms programs) implements LaunchSteps {
+/**
+ * Creates the system tables of MariaDB or MySQL, and runs it without the machine's settings.
+ *
+ * @param isRestricted whether {@code root} loses the privileges that reach the machine
+ */
+record MysqlLaunchSteps(InstalledPrograms programs, boolean isRestricted) implements LaunchSteps {
+  static final String RESTRICTION_FILE = "restrict.sql";
+
+  /**
+   * Replaces all accounts named root. Only the most specific grant applies to a database, so the
+   * new one cannot change the system's. Another account would not have that limit, so root can
+   * neither create accounts nor grant privileges.
+   */
+  static final String RESTRICTION =
+      """
+      FLUSH PRIVILEGES;
+      SET @roots = (SELECT GROUP_CONCAT('root@', QUOTE(host)) FROM mysql.user WHERE user = 'root');
+      SET @removal = CONCAT('DROP USER ', @roots);
+      PREPARE removal FROM @removal;
+      EXECUTE removal;
+      CREATE USER root;
+      GRANT PROCESS, RELOAD, SHOW DATABASES, REPLICATION CLIENT, REPLICATION SLAVE ON *.* TO root;
+      GRANT ALL ON `%`.* TO root;
+      GRANT SELECT ON mysql.* TO root;
+      GRANT SELECT, EXECUTE ON sys.* TO root;
+      """;
+
   private static final String FOLDER = "mysql";
 
   /**
@@ -47,6 +72,12 @@ record MysqlLaunchSteps(InstalledPrograms programs) implements LaunchSteps {
     } else {
       creation.add("--initialize-insecure");
       words.add("--loose-mysqlx=0");
+    }
+    if (isRestricted) {
+      // MySQL resolves a relative path from its own folder, which is within the node's.
+      creation.add((isMariaDb ? "--extra-file=" : "--init-file=../") + RESTRICTION_FILE);
+      // MariaDB would let any user put a table into any folder, with DATA DIRECTORY.
+      words.addAll(isMariaDb ? List.of("--skip-symbolic-links") : List.of());
     }
     creation.addAll(fixedOptions(command));
     initializer.create(FOLDER, creation);

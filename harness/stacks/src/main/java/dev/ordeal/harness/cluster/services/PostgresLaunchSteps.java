@@ -1,11 +1,15 @@
 package dev.ordeal.harness.cluster.services;
 
+import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.nodes.ReadyQuestion;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.PostgresSegments;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
+import dev.ordeal.harness.internal.servers.PostgresAdmin;
 import dev.ordeal.harness.internal.services.LaunchSteps;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +29,8 @@ record PostgresLaunchSteps(Platform platform) implements LaunchSteps {
    * descriptor, because a parent folder may be private; Java cannot pass one to a child.
    */
   private static final String AS_POSTGRES =
-      "chown postgres . && exec 9<. && cd / &&"
+      "chown postgres . %s %s && exec 9<. && cd / &&"
+              .formatted(PostgresAccess.RULES_FILE, PostgresAccess.VERIFIER_FILE)
           + " exec setpriv --reuid=postgres --regid=postgres --clear-groups \"$@\"";
 
   @Override
@@ -33,14 +38,16 @@ record PostgresLaunchSteps(Platform platform) implements LaunchSteps {
       Path data, List<String> command, Map<String, String> environment, Initializer initializer) {
     prepareMachine(data, environment);
     Path server = Path.of(command.get(0));
-    String folder = platform.isRoot() ? "/dev/fd/9/" + FOLDER : FOLDER;
+    String home = platform.isRoot() ? "/dev/fd/9/" : "";
+    String folder = home + FOLDER;
     var creation =
         List.of(
             "-D",
             folder,
             "-U",
-            "postgres",
-            "--auth=trust",
+            PostgresAdmin.USER,
+            "--pwfile=" + home + PostgresAccess.VERIFIER_FILE,
+            "--auth=reject",
             "--no-sync",
             "--no-locale",
             "-E",
@@ -48,6 +55,7 @@ record PostgresLaunchSteps(Platform platform) implements LaunchSteps {
     initializer.create(FOLDER, unprivileged(beside(server, "initdb"), creation));
 
     var options = new ArrayList<>(List.of("-D", folder, "-c", "unix_socket_directories="));
+    options.addAll(List.of("-c", "hba_file=" + home + PostgresAccess.RULES_FILE));
     if (hidesLeaks()) {
       options.addAll(List.of("-c", "dynamic_shared_memory_type=mmap"));
     }
@@ -59,6 +67,24 @@ record PostgresLaunchSteps(Platform platform) implements LaunchSteps {
       return inForeground(beside(server, "pg_ctl"), data);
     }
     return unprivileged(server.toString(), options);
+  }
+
+  @Override
+  public boolean isReady(Node node) {
+    try {
+      if (admin(node).query(PostgresAccess.IS_SET_UP).contains("f")) {
+        admin(node).run(PostgresAccess.SET_UP);
+      }
+      return true;
+    } catch (UncheckedIOException failure) {
+      throw new ReadyQuestion.NotYet(
+          "it does not accept Ordeal's superuser yet (" + failure.getCause() + ")");
+    }
+  }
+
+  /** Each connection needs a lookup of its own, or it would count as a bypass of the links. */
+  static PostgresAdmin admin(Node node) {
+    return new PostgresAdmin(node.direct(node.name()));
   }
 
   /** Prepares what any start of a server needs, and {@link #ended} undoes. */

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster.services;
 
+import static dev.ordeal.harness.cluster.services.PostgresLaunchSteps.admin;
 import static dev.ordeal.harness.cluster.services.ReplicatedServers.holds;
 import static dev.ordeal.harness.cluster.services.ReplicatedServers.ready;
 
@@ -34,8 +35,10 @@ final class PostgresManager {
         current_setting('synchronous_standby_names') <> '',
         (pg_stat_file('in-sync', true)).size is not null,
         (pg_stat_file('rebuild', true)).size is not null,
+        (%s),
         greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn(), '0/0') - '0/0'
-      """;
+      """
+          .formatted(PostgresAccess.IS_SET_UP);
 
   /**
    * What a server reports.
@@ -43,6 +46,7 @@ final class PostgresManager {
    * @param awaitsStandby whether its commits are synchronous
    * @param isInSync whether the manager has marked it as such
    * @param mustRebuild whether the manager has marked its data for deletion
+   * @param isSetUp whether it has the clients' role
    * @param received the position up to which it has the log, if it is a standby
    */
   private record State(
@@ -51,6 +55,7 @@ final class PostgresManager {
       boolean awaitsStandby,
       boolean isInSync,
       boolean mustRebuild,
+      boolean isSetUp,
       long received) {}
 
   private final boolean isSynchronous;
@@ -82,17 +87,18 @@ final class PostgresManager {
     standby = nodes.get(1);
   }
 
-  /** Each connection needs a lookup of its own, or it would count as a bypass of the links. */
-  private static PostgresAdmin server(Node node) {
-    return new PostgresAdmin(node.direct(node.name()));
-  }
-
   private static State state(Node any, String node) {
     List<String> cells = new PostgresAdmin(any.direct(node)).query(STATE);
     var flags = cells.stream().map("t"::equals).toList();
     long received = Long.parseLong(cells.getLast());
     return new State(
-        flags.get(0), flags.get(1), flags.get(2), flags.get(3), flags.get(4), received);
+        flags.get(0),
+        flags.get(1),
+        flags.get(2),
+        flags.get(3),
+        flags.get(4),
+        flags.get(5),
+        received);
   }
 
   private static Optional<State> stateOf(Node node) {
@@ -109,6 +115,7 @@ final class PostgresManager {
 
   static boolean isReady(Node node) {
     State own = state(node, node.name());
+    ready(own.isSetUp, "it lacks the role postgres");
     if (own.isStandby) {
       return ready(own.isStreaming && own.isInSync, "it is a standby that is not in sync");
     }
@@ -161,30 +168,32 @@ final class PostgresManager {
 
   private void steerStandby(State state) {
     if (isDeposed) {
-      server(standby).run(program("touch rebuild"));
+      admin(standby).run(program("touch rebuild"));
     }
     if (isDeposed || state.mustRebuild) {
       isDeposed = false;
-      server(standby).run(program("kill -QUIT $(head -n 1 postmaster.pid)"));
+      admin(standby).run(program("kill -QUIT $(head -n 1 postmaster.pid)"));
     } else if (state.isInSync != isInSync) {
-      server(standby).run(program(isInSync ? "touch in-sync" : "rm -f in-sync"));
+      admin(standby).run(program(isInSync ? "touch in-sync" : "rm -f in-sync"));
     }
   }
 
   private void steerPrimary(State state) {
     boolean mustWait = isSynchronous && isAttached;
-    if (state.awaitsStandby != mustWait) {
-      server(primary)
+    if (!state.isSetUp && !state.isStandby) {
+      admin(primary).run(PostgresAccess.SET_UP);
+    } else if (state.awaitsStandby != mustWait) {
+      admin(primary)
           .run(
               "alter system set synchronous_standby_names = '%s'".formatted(mustWait ? "*" : ""),
               "select pg_reload_conf()");
     } else if (state.isStandby) {
-      server(primary).run("select pg_promote(false)");
+      admin(primary).run("select pg_promote(false)");
     } else if (isAttached && attachedAt == UNKNOWN) {
       // Commits wait only once the checkpointer has read the setting.
-      server(primary).run("checkpoint");
+      admin(primary).run("checkpoint");
       attachedAt =
-          Long.parseLong(server(primary).query("select pg_current_wal_lsn() - '0/0'").getFirst());
+          Long.parseLong(admin(primary).query("select pg_current_wal_lsn() - '0/0'").getFirst());
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.services;
 
 import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.servers.PostgresAdmin;
 import dev.ordeal.harness.internal.services.LaunchSteps;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +19,9 @@ final class PostgresPair {
   /**
    * Each start but that of the first primary is read-only, until the manager promotes the server.
    * One that the manager has marked is replaced by a copy of its peer. Root runs the programs as
-   * {@link PostgresLaunchSteps} does, or with the gosu of its images. SIGINT ends the server
-   * without waiting for its clients.
+   * {@link PostgresLaunchSteps} does, or with the gosu of its images. Since version 16, a standby
+   * can refuse to reveal its password to an impostor. SIGINT ends the server without waiting for
+   * its clients.
    */
   private static final String SCRIPT =
       """
@@ -29,10 +31,11 @@ final class PostgresPair {
       esac
       shift
       if [ "$ORDEAL_NUMBER" = 1 ]; then peer=${ORDEAL_PEERS#*,}; else peer=${ORDEAL_PEERS%,*}; fi
-      peer="host=${peer%:*} port=${peer##*:} user=postgres connect_timeout=2"
+      peer="host=${peer%:*} port=${peer##*:} user=$PGUSER dbname=postgres connect_timeout=2"
+      case $(postgres -V) in *") 1"[345]*) ;; *) peer="$peer require_auth=scram-sha-256" ;; esac
       data=$PWD as= stopping=
       if [ "$(id -u)" = 0 ]; then
-        chown postgres . && exec 9<. && cd / || exit
+        chown postgres . pg_hba.conf admin.verifier && exec 9<. && cd / || exit
         data=/dev/fd/9 as="setpriv --reuid=postgres --regid=postgres --clear-groups"
         ! command -v gosu >/dev/null || as="gosu postgres"
       fi
@@ -50,8 +53,8 @@ final class PostgresPair {
         if [ ! -d "$pg" ] && [ "$ORDEAL_NUMBER" = 1 ] && [ ! -e "$data/started" ] &&
            ! pg_isready -q -d "$peer"; then
           rm -rf "$new"
-          run initdb -D "$new" -U postgres --auth=trust --no-locale -E UTF8 || exit
-          printf 'host %s all all trust\\n' all replication >>"$new/pg_hba.conf"
+          run initdb -D "$new" -U "$PGUSER" --pwfile="$data/admin.verifier" --auth=reject \
+      --no-locale -E UTF8 || exit
           mv "$new" "$pg" || exit
         else
           until [ -d "$pg" ]; do
@@ -63,6 +66,7 @@ final class PostgresPair {
         : >"$data/started"
         rm -f "$pg/in-sync"
         run postgres -D "$pg" -c unix_socket_directories= -c dynamic_shared_memory_type=mmap \
+      -c hba_file="$data/pg_hba.conf" \
       -c primary_conninfo="$peer" -c wal_keep_size=1GB -c wal_retrieve_retry_interval=200ms \
       -c wal_receiver_timeout="$ORDEAL_TIMEOUT" -c wal_sender_timeout="$ORDEAL_TIMEOUT" "$@"
         [ -e "$pg/rebuild" ] || exit $status
@@ -78,6 +82,8 @@ final class PostgresPair {
         ReplicatedServers.withNodes(
             single.with(single.spec().withLaunchSteps(steps)), 2, count -> count == 2, "2");
     return ReplicatedServers.wrapped(pair, SCRIPT)
+        .environment("PGUSER", PostgresAdmin.USER)
+        .environment("PGPASSWORD", PostgresAdmin.PASSWORD)
         .environment("ORDEAL_NUMBER", "${number}")
         .environment("ORDEAL_PEERS", "${addresses}")
         .environment("ORDEAL_TIMEOUT", timeout.toSeconds() + "s")

@@ -7,13 +7,12 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.servers.Wire;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A RabbitMQ cluster whose minority pauses. A small Erlang module replaces the port mapper, so that
- * the nodes connect through the links. It also reports a node's state on a port of its own, because
- * each call of {@code rabbitmqctl} would start a VM.
+ * A RabbitMQ cluster. A small Erlang module replaces the port mapper, so that the nodes connect
+ * through the links. It also reports a node's state on a port of its own, because each call of
+ * {@code rabbitmqctl} would start a VM.
  */
 final class RabbitCluster {
   private static final String STATUS = "status";
@@ -22,11 +21,14 @@ final class RabbitCluster {
   /**
    * The nodes join one after the other, because those that start together may form separate
    * clusters. The arguments are the port mapper, beside which Erlang is, and the server's command.
+   * A node begins with the plugins of its image, unless the test lists others.
    */
   private static final String START =
       """
       case $1 in */*) PATH=$PATH:${1%/*} ;; *) PATH=/usr/lib/rabbitmq/bin:$PATH ;; esac
       if [ ! -e joined ]; then
+        [ -e enabled_plugins ] || [ ! -e "$ORDEAL_PLUGINS" ] ||
+          cat "$ORDEAL_PLUGINS" >enabled_plugins || exit
         ERL_AFLAGS= erl -noshell -eval \
       '{ok, M} = compile:file(ordeal_node), M:prepare(), halt().' || exit
         : >joined
@@ -117,6 +119,10 @@ final class RabbitCluster {
         end.
       """;
 
+  /**
+   * Only Mnesia needs a minority to pause. Khepri, the default since 4.2, replicates with Raft, and
+   * ignores that setting.
+   */
   private static final String SETTINGS =
       """
       distribution.listener.interface = ${host}
@@ -129,11 +135,11 @@ final class RabbitCluster {
   static Service of(Service single, boolean isQuick) {
     // The server looks up its own port with the standard module, which erl_epmd_port satisfies.
     String flags = " -pa . -epmd_module ordeal_node -erl_epmd_port ${distribution.port}";
-    // RabbitMQ 4 passes its cookie to a VM that discovers the peers, which must not get it twice.
-    String ofServer = " -s ordeal_node serve -setcookie " + UUID.randomUUID();
+    String ofServer = " -s ordeal_node serve";
     var programs =
         single.spec().withCommand(place -> programs(single.spec().command().apply(place)));
-    return ReplicatedServers.wrapped(ReplicatedServers.withQuorum(single.with(programs)), START)
+    return ReplicatedServers.wrapped(
+            ReplicatedServers.withQuorum(single.with(programs)), LocalServers.WRITE_COOKIE + START)
         .port(STATUS, 15_690)
         .startTimeout(single.spec().nodes().startTimeout().multipliedBy(2))
         .file("ordeal_node.erl", MODULE)

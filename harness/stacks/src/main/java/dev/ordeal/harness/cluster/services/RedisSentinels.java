@@ -20,12 +20,16 @@ record RedisSentinels(String name, boolean isQuick) {
 
   /**
    * The sentinels record a server's role in its file, which must be the first argument. In a
-   * container, only the script gets a signal.
+   * container, only the script gets a signal. A sentinel's file can name programs to run, so its
+   * clients may not change the settings.
    */
   private static final String WITH_SENTINEL =
       """
       server=$1
       shift
+      [ -n "$ORDEAL_ADMIN_ACCESS" ] || grep -q '^user default' sentinel.conf ||
+        echo 'user default on nopass ~* &* +@all -acl' \
+      '-sentinel|set -sentinel|config -sentinel|monitor' >>sentinel.conf || exit
       "$server" sentinel.conf --sentinel &
       sentinel=$!
       "$server" redis.conf "$@" &
@@ -35,6 +39,18 @@ record RedisSentinels(String name, boolean isQuick) {
       kill $sentinel 2>/dev/null
       wait
       exit $status
+      """;
+
+  /**
+   * Makes a server load the modules of its image. As arguments they would be loaded twice, once the
+   * server has rewritten its file.
+   */
+  static final String ADD_MODULES =
+      """
+      for module in $ORDEAL_MODULES; do
+        [ ! -s "$module" ] || grep -qF "$module" redis.conf ||
+          echo "loadmodule $module" >>redis.conf || exit
+      done
       """;
 
   /** What a server with replicas needs, with or without shards. */
@@ -60,10 +76,11 @@ record RedisSentinels(String name, boolean isQuick) {
 
   static Service of(Service single, boolean isQuick) {
     var sentinels = new RedisSentinels(single.name(), isQuick);
-    return ReplicatedServers.wrapped(ReplicatedServers.withQuorum(single), WITH_SENTINEL)
+    return ReplicatedServers.wrapped(
+            ReplicatedServers.withQuorum(single), ADD_MODULES + WITH_SENTINEL)
         .port(PORT, 26_379)
         .initialFile("redis.conf", REPLICA_SETTINGS)
-        .initialFile("sentinel.conf", SENTINEL_SETTINGS)
+        .initialFile("sentinel.conf", SENTINEL_SETTINGS + RedisAdmin.ADMIN_SETTING)
         .controller(sentinels::form)
         .readyWhen(sentinels::isReady)
         .leaderWhen(node -> server(node).isPrimary())
@@ -90,9 +107,10 @@ record RedisSentinels(String name, boolean isQuick) {
     for (Node node : nodes) {
       RedisAdmin sentinel = sentinel(node, node.name());
       await(() -> !sentinel.query("PING").isEmpty());
-      sentinel.run("SENTINEL MONITOR %s %s %d".formatted(name, primary, nodes.size() / 2 + 1));
+      sentinel.runAsAdmin(
+          "SENTINEL MONITOR %s %s %d".formatted(name, primary, nodes.size() / 2 + 1));
       if (isQuick) {
-        sentinel.run(
+        sentinel.runAsAdmin(
             "SENTINEL SET %s down-after-milliseconds 2000 failover-timeout 5000".formatted(name));
       }
     }
@@ -101,7 +119,9 @@ record RedisSentinels(String name, boolean isQuick) {
   /** A former primary is ready only when the sentinels have made it a replica. */
   private boolean isReady(Node node) {
     RedisAdmin own = sentinel(node, node.name());
-    shortenPeriods(own);
+    if (isQuick) {
+      own.query(QUICK_PERIODS);
+    }
     List<String> members = ReplicatedServers.members(node);
     List<String> primary = primaryOf(own);
     long agreeing =
@@ -126,15 +146,5 @@ record RedisSentinels(String name, boolean isQuick) {
 
   private List<String> primaryOf(RedisAdmin sentinel) {
     return sentinel.query("SENTINEL GET-MASTER-ADDR-BY-NAME " + name);
-  }
-
-  private void shortenPeriods(RedisAdmin sentinel) {
-    try {
-      if (isQuick) {
-        sentinel.query(QUICK_PERIODS);
-      }
-    } catch (IllegalStateException beforeRedis7) {
-      // The failovers are only slower.
-    }
   }
 }

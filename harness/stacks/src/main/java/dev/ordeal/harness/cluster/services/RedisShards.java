@@ -45,7 +45,7 @@ final class RedisShards {
             count -> count > SHARDS && count % SHARDS == 0,
             "6, 9 or another multiple of 3, so that each of its three shards has a replica");
     String timeout = isQuick ? "cluster-node-timeout 3000\n" : "";
-    return ReplicatedServers.wrapped(nodes, WITH_SETTINGS)
+    return ReplicatedServers.wrapped(nodes, RedisSentinels.ADD_MODULES + WITH_SETTINGS)
         .port("bus", 16_379)
         .file("redis.conf", RedisSentinels.REPLICA_SETTINGS + SETTINGS + timeout)
         .controller(RedisShards::form)

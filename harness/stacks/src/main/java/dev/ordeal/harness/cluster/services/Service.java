@@ -122,9 +122,10 @@ public final class Service {
 
   /**
    * Returns a service that runs this machine's PostgreSQL, with empty data. The user {@code
-   * postgres} needs no password for the database {@code postgres}. {@link #arguments} go to the
-   * server. If the test runs as root, the server runs as the system user {@code postgres}, which
-   * requires {@code setpriv}.
+   * postgres} needs no password, and owns the database {@code postgres}. It may create databases,
+   * roles and trusted extensions, but is no superuser without {@link #withAdminAccess}. {@link
+   * #arguments} go to the server. If the test runs as root, the server runs as the system user
+   * {@code postgres}, which requires {@code setpriv}.
    */
   public static Service postgres(String name) {
     return LocalServers.postgres(name);
@@ -132,8 +133,9 @@ public final class Service {
 
   /**
    * Returns a service that runs this machine's MySQL or MariaDB, whichever {@code mysqld} is. The
-   * user {@code root} has an empty password, and the database {@code test} is empty. {@link
-   * #arguments} go to the server. Those that are fixed in its data, such as {@code
+   * user {@code root} has an empty password, and the database {@code test} is empty. That user may
+   * create and change any database but those of the system; more needs {@link #withAdminAccess}.
+   * {@link #arguments} go to the server. Those that are fixed in its data, such as {@code
    * --lower-case-table-names}, also apply when that is created. Windows needs a container instead.
    */
   public static Service mysql(String name) {
@@ -164,8 +166,8 @@ public final class Service {
   }
 
   /**
-   * Returns a service that runs this machine's Redis or Valkey, which syncs each write before it
-   * acknowledges it. {@link #arguments} go to the server, and can override that.
+   * Returns a service that runs this machine's Redis 7 or later, or Valkey, which syncs each write
+   * before it acknowledges it. {@link #arguments} go to the server, and can override that.
    */
   public static Service redis(String name) {
     return LocalServers.redis(name);
@@ -293,7 +295,7 @@ public final class Service {
    * POSTGRES_DB} have no effect.
    *
    * <p>Pass its {@link #connectionString()} to the application. {@link #replicas} changes the
-   * number of nodes. The nodes accept any client without a password, also on SSH hosts.
+   * number of nodes.
    *
    * @throws IllegalArgumentException for any other service, or an option that its server lacks
    */
@@ -316,6 +318,19 @@ public final class Service {
             single, single.spec.server().orElseThrow(), Set.copyOf(List.of(options)));
     return cluster.declare(
         Declaration.REPLICATED, cluster.spec.withDeclarations(spec.declarations()));
+  }
+
+  /**
+   * Returns a copy of this built-in server whose clients have all rights: PostgreSQL's {@code
+   * postgres} is a superuser, MySQL's {@code root} has every privilege, and Redis accepts {@code
+   * DEBUG}, {@code MODULE} and any {@code CONFIG SET}. The clients still need no password, so
+   * <b>any user of the server's machine can then run programs as the server's user</b>.
+   *
+   * @throws IllegalArgumentException for any other service
+   */
+  public Service withAdminAccess() {
+    builtIn("withAdminAccess()");
+    return LocalServers.withAdminAccess(this, spec.server().orElseThrow());
   }
 
   /**

@@ -8,10 +8,18 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 
 /** Sends commands to a Redis server or to a sentinel. */
 public record RedisAdmin(HostPort server) {
+  private static final String PASSWORD = UUID.randomUUID().toString();
+
+  /** The setting that declares the user of {@link #runAsAdmin}. It has only the password's hash. */
+  public static final String ADMIN_SETTING =
+      "user ordeal on #%s ~* &* +@all\n"
+          .formatted(HexFormat.of().formatHex(Scram.sha256(PASSWORD.getBytes(UTF_8))));
 
   /**
    * Returns all strings and numbers of the response to a command, whose words are separated by
@@ -20,12 +28,17 @@ public record RedisAdmin(HostPort server) {
    * @throws IllegalStateException if the response is an error
    */
   public List<String> query(String command) {
-    return send(command, Wire.QUERY_TIMEOUT);
+    return send(Wire.QUERY_TIMEOUT, command);
   }
 
   /** Runs a command that changes the server's configuration. It throws as {@link #query} does. */
   public void run(String command) {
-    send(command, Wire.COMMAND_TIMEOUT);
+    send(Wire.COMMAND_TIMEOUT, command);
+  }
+
+  /** Runs a command as the user of {@link #ADMIN_SETTING}. It throws as {@link #query} does. */
+  public void runAsAdmin(String command) {
+    send(Wire.COMMAND_TIMEOUT, "AUTH ordeal " + PASSWORD, command);
   }
 
   /** Returns whether the text of a response, such as that to {@code INFO}, has a line. */
@@ -48,14 +61,16 @@ public record RedisAdmin(HostPort server) {
     return reports("INFO replication", "master_link_status:up");
   }
 
-  private List<String> send(String command, Duration timeout) {
+  private List<String> send(Duration timeout, String... commands) {
     return Wire.call(
         server,
         timeout,
         (in, out) -> {
-          out.write((command + "\r\n").getBytes(UTF_8));
           var values = new ArrayList<String>();
-          read(in, command, values);
+          for (String command : commands) {
+            out.write((command + "\r\n").getBytes(UTF_8));
+            read(in, commands[commands.length - 1], values);
+          }
           return values;
         });
   }

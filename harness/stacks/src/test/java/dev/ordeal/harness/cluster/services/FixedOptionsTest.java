@@ -36,7 +36,7 @@ class FixedOptionsTest {
     String command =
         "mysqld --port=1 --lower_case_table_names=1 --log-bin --innodb-data-file-path a:12M"
             + " --loose-innodb-page-size=8k --read-only";
-    assertThat(creation(new MysqlLaunchSteps(InstalledPrograms.local()), command))
+    assertThat(creation(new MysqlLaunchSteps(InstalledPrograms.local(), false), command))
         .endsWith(
             "--initialize-insecure",
             "--lower_case_table_names=1",

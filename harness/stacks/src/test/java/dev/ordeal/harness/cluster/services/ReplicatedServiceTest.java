@@ -77,6 +77,14 @@ class ReplicatedServiceTest {
   }
 
   @Test
+  void admin_access_is_rejected_where_it_would_be_ignored() {
+    assertThatThrownBy(() -> Service.mongodb("db").withAdminAccess())
+        .hasMessageContaining("have all rights already");
+    assertThatThrownBy(() -> Service.container("db", "postgres:18").withAdminAccess())
+        .hasMessageContainingAll("withAdminAccess() needs a built-in server", "replicated()");
+  }
+
+  @Test
   @DisabledOnOs(OS.WINDOWS)
   void only_a_replicated_server_may_run_on_hosts() {
     var hosts = SshHosts.of("h1", "h2");
