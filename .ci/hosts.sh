@@ -11,6 +11,8 @@
 #               BusyBox's; its firewall rejects this machine, except for SSH
 #   ordeal-h3   is reached only through the jump host ordeal-h1; sudo allows both; it lacks the locale of its logins
 # The user `guest` of each may not use sudo. The folder /run/noexec of each allows no programs.
+# Port 2203 of ordeal-h1 leads to the SSH server of ordeal-h3 through NAT.
+# The network namespace ordeal-stranger is another machine in the hosts' network. Each 10.98.0.N also has fd98::N.
 set -euo pipefail
 . "$(dirname "$0")/packages.sh"
 PATH="$PATH:/usr/sbin"
@@ -49,14 +51,20 @@ END
   printf 'Host ordeal-%s\n  HostName %s\n' "$1" "$address" >>"$home/config"
 }
 
-start() {
-  local name="$1" address="$2" own="$home/$1"
+plug_in() {
+  local name="$1" address="$2"
   ip netns add "ordeal-$name"
   ip link add "ordeal-$name" type veth peer name eth0 netns "ordeal-$name"
   ip link set "ordeal-$name" master "$bridge" up
   ip -n "ordeal-$name" link set lo up
   ip -n "ordeal-$name" addr add "$address/24" dev eth0
+  ip -n "ordeal-$name" addr add "fd98::${address##*.}/64" dev eth0 nodad
   ip -n "ordeal-$name" link set eth0 up
+}
+
+start() {
+  local name="$1" own="$home/$1"
+  plug_in "$@"
   setsid nsenter --net="/run/netns/ordeal-$name" unshare --mount --uts sh -ec "
     hostname $name
     for file in passwd group hosts sudoers.d; do mount --bind $own/\$file /etc/\$file; done
@@ -114,6 +122,10 @@ END
   # A container engine makes the kernel drop what crosses other bridges.
   iptables -I FORWARD -i "$bridge" -o "$bridge" -j ACCEPT
   for name in "${names[@]}"; do start "$name" "$net.$((++number))"; done
+  plug_in stranger "$net.200"
+  ip netns exec ordeal-h1 sh -ec "echo 1 >/proc/sys/net/ipv4/ip_forward
+    iptables -t nat -A PREROUTING -p tcp --dport 2203 -j DNAT --to-destination $net.3:22
+    iptables -t nat -A POSTROUTING -s $net.254 -j MASQUERADE"
   ip -n ordeal-h2 addr add "$net.102/24" dev eth0
   ip netns exec ordeal-h2 nft "table ip host { chain input { type filter hook input priority 0;
     ip saddr $net.254 tcp dport != 22 reject with tcp reset; }; }"
@@ -124,7 +136,7 @@ END
 
 down() {
   local name
-  for name in "${names[@]}"; do
+  for name in "${names[@]}" stranger; do
     if [ -e "/run/netns/ordeal-$name" ]; then
       while ip netns pids "ordeal-$name" | grep -q .; do
         ip netns pids "ordeal-$name" | xargs -r kill -9 2>/dev/null || true

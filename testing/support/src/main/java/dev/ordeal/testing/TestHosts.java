@@ -22,6 +22,21 @@ public final class TestHosts {
   public static final String H2 = "ordeal-h2";
   public static final String H3 = "ordeal-h3";
 
+  /** A machine in the hosts' network that has no SSH server, and belongs to no run. */
+  public static final String STRANGER = "ordeal-stranger";
+
+  /** Prints each argument that accepts a TCP connection. */
+  private static final String CONNECT =
+      """
+      use IO::Socket::IP;
+      for (@ARGV) {
+        next if fork;
+        print "$_\\n" if IO::Socket::IP->new(PeerAddr => $_, Timeout => 2);
+        exit;
+      }
+      1 until wait < 0;
+      """;
+
   /** Prints each rule, process, folder and reservation of all runs on a host. */
   private static final String INVENTORY =
       """
@@ -50,6 +65,28 @@ public final class TestHosts {
   /** Returns what a host still has of the run with a token. */
   public static List<String> remains(String host, String token) {
     return run(host, INVENTORY).lines().filter(line -> line.contains(token)).toList();
+  }
+
+  /** Returns the addresses, such as {@code [fd98::1]:22}, to which a machine can connect. */
+  public static List<String> reachable(String machine, List<String> addresses) {
+    return asRoot(machine, "perl -e '" + CONNECT + "' '" + String.join("' '", addresses) + "'");
+  }
+
+  /** Runs a script as root in the network of a machine, and returns the lines that it prints. */
+  public static List<String> asRoot(String machine, String script) {
+    try {
+      var shell =
+          new ProcessBuilder("nsenter", "--net=/run/netns/" + machine, "bash", "-c", script)
+              .redirectErrorStream(true)
+              .start();
+      var lines = shell.inputReader().readAllLines();
+      if (shell.onExit().join().exitValue() != 0) {
+        throw new IOException(String.join("\n", lines));
+      }
+      return lines;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
   }
 
   /** Runs a script on a host, and returns its output. */

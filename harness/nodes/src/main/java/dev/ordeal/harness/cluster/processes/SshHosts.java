@@ -12,14 +12,18 @@ import java.util.stream.Stream;
  * Stack.of(etcd).on(SshHosts.of("db1", "db2", "db3"))
  * }</pre>
  *
- * <p>A host needs {@code sshd}, bash 4.2 and the usual GNU tools. Partitions also need root, or
- * {@code sudo} without a password for {@code nft} or {@code iptables}. The user's OpenSSH
- * configuration, agent and {@code known_hosts} apply. Nothing prompts: an unknown or changed host
- * key is a setup failure.
+ * <p>A host needs {@code sshd}, bash 4.2 and the usual GNU tools. The login must be root, or have
+ * {@code sudo} without a password for {@code nft}, or for {@code iptables} and {@code ip6tables}.
+ * The user's OpenSSH configuration, agent and {@code known_hosts} apply. Nothing prompts: an
+ * unknown or changed host key is a setup failure.
  *
  * <p>The nodes are dealt out to the hosts in turn, and listen on the hosts' own addresses. Each run
  * has a folder, processes and firewall chains of its own. A host removes them when the run ends,
  * when the test's JVM dies, or when it has not heard from that JVM for 30 s.
+ *
+ * <p>The hosts' firewalls admit only the run's hosts and the test's machine to the nodes' ports. A
+ * declared port is closed before its node starts. Any other port is closed when the node becomes
+ * ready, or about 5 s after it was opened, whichever comes first.
  *
  * <p>The folder is named {@code ordeal-TOKEN}, where the token identifies the run. The names of the
  * run's firewall chains contain the same token.

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.hosts;
 
+import dev.ordeal.harness.cluster.SetupFailure;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,6 +20,7 @@ interface Firewall {
   /**
    * A rule for incoming packets. It names ports, so that it spares the other traffic of the hosts.
    *
+   * @param source an IPv4 address, or {@link #ANYWHERE}
    * @param protocol {@code tcp} or {@code udp}
    * @param side {@code sport} for source ports, or {@code dport} for destination ports
    * @param ports at most {@link #MOST_PORTS}
@@ -28,6 +29,13 @@ interface Firewall {
     /** The limit of the multiport match of iptables. */
     static final int MOST_PORTS = 15;
 
+    /** The source that matches every IPv4 and IPv6 address. */
+    static final String ANYWHERE = "";
+
+    boolean hasSource() {
+      return !source.equals(ANYWHERE);
+    }
+
     boolean isTcp() {
       return protocol.equals("tcp");
     }
@@ -35,11 +43,6 @@ interface Firewall {
     String portList() {
       return ports.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
-  }
-
-  /** Returns why this firewall cannot be changed, or empty if it can. */
-  default Optional<String> obstacle() {
-    return Optional.empty();
   }
 
   /**
@@ -52,15 +55,18 @@ interface Firewall {
   /** Returns the rules of a chain that have matched a packet since they were last replaced. */
   List<Rule> matched(String chain, List<Rule> rules);
 
-  /** Returns the firewall that a host has opened. */
-  static Firewall of(HostConnection host, boolean isThisMachine) {
+  /**
+   * Returns the firewall that a host has opened.
+   *
+   * @throws SetupFailure if the login cannot change it
+   */
+  static Firewall of(HostConnection host) {
     var facts = host.facts();
-    if (isThisMachine) {
-      return new Missing(
-          host.name() + " runs the test too, so a partition would cut off its clients");
-    } else if (facts.firewall().isEmpty()) {
-      return new Missing(
-          "partitions need root, or sudo without a password for nft or iptables, but on %s: %s"
+    if (facts.firewall().isEmpty()) {
+      throw new SetupFailure(
+          ("no node is started on %s, because Ordeal cannot close its ports to other machines: %s\n"
+                  + "Connect as root, or allow the login sudo without a password for nft, or for"
+                  + " both iptables and ip6tables")
               .formatted(host.name(), facts.firewallErrors()));
     }
     return facts.firewall().endsWith("/nft") ? new Nftables(host) : new Iptables(host);
@@ -77,21 +83,5 @@ interface Firewall {
         .filter(index -> !counts.get(index).equals("0"))
         .mapToObj(rules::get)
         .toList();
-  }
-
-  /** Counts every link as used, so that the verdict lists each as not tested. */
-  record Missing(String reason) implements Firewall {
-    @Override
-    public Optional<String> obstacle() {
-      return Optional.of(reason);
-    }
-
-    @Override
-    public void replace(String chain, List<Rule> old, List<Rule> rules) {}
-
-    @Override
-    public List<Rule> matched(String chain, List<Rule> rules) {
-      return rules;
-    }
   }
 }

@@ -266,6 +266,10 @@ final class HostConnection implements AutoCloseable {
     return name;
   }
 
+  boolean usesJumpHost() {
+    return client.usesJumpHost();
+  }
+
   String token() {
     return token;
   }

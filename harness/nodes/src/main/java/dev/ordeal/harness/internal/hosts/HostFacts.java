@@ -5,6 +5,7 @@ package dev.ordeal.harness.internal.hosts;
  *
  * @param client the address from which it sees the SSH connection come
  * @param server its own address in that connection
+ * @param addresses all its IP addresses, separated by spaces
  * @param machine its processor architecture, as {@code uname} prints it
  * @param firewall the path of the program that changes its firewall, or an empty string
  * @param firewallErrors why it has no such program
@@ -13,6 +14,7 @@ package dev.ordeal.harness.internal.hosts;
 record HostFacts(
     String client,
     String server,
+    String addresses,
     String machine,
     String firewall,
     String firewallErrors,
@@ -22,8 +24,8 @@ record HostFacts(
       """
       read -r client _ server _ <<<"$SSH_CONNECTION"
       errors=$(tail -n 4 "$root/firewall-errors")
-      printf '=%s\\n' "$client" "$server" "$(uname -m)" "$(<"$root/firewall")" \\
-        "${errors//$'\\n'/; }" "$root"
+      printf '=%s\\n' "${client%[%]*}" "$server" "$(addresses | tr '\\n' ' ')" "$(uname -m)" \\
+        "$(<"$root/firewall")" "${errors//$'\\n'/; }" "$root"
       """;
 
   static HostFacts parse(String output) {
@@ -33,6 +35,12 @@ record HostFacts(
       throw new IllegalStateException("its shell has printed: " + output);
     }
     return new HostFacts(
-        lines.get(0), lines.get(1), lines.get(2), lines.get(3), lines.get(4), lines.get(5));
+        lines.get(0),
+        lines.get(1),
+        lines.get(2),
+        lines.get(3),
+        lines.get(4),
+        lines.get(5),
+        lines.get(6));
   }
 }

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 /**
  * The packet filter of a node on a host. A packet is from another node if it comes from that node's
  * host, and either goes to a port of this node or comes from a port of that one. A node's ports are
- * the declared ones, and any others on which its processes listen.
+ * the declared ones, and any others on which its processes listen. Those ports are closed to every
+ * machine that {@link HostGroup} has not admitted.
  *
  * <p>The rules cover only one IP address of each host, so a node that has reached a peer at another
  * address cannot be partitioned. On an undeclared port, such traffic is seen only if it is a TCP
@@ -35,10 +36,12 @@ final class HostFilter implements PacketFilter {
   private final Host host;
   private final String cutChain;
   private final String countChain;
+  private final String guardChain;
   private final Set<Port> declared;
   private final boolean isJob;
   private final List<HostFilter> all;
   private final Object surveying = new Object();
+  private List<Rule> guardRules = List.of();
   private volatile Set<Port> ports;
   private volatile boolean hasHiddenPorts;
 
@@ -65,6 +68,7 @@ final class HostFilter implements PacketFilter {
     this.host = host;
     this.cutChain = "cut" + index;
     this.countChain = "sum" + index;
+    this.guardChain = "own" + index;
     this.declared =
         PROTOCOLS.stream()
             .flatMap(protocol -> ports.stream().map(number -> new Port(protocol, number)))
@@ -86,13 +90,22 @@ final class HostFilter implements PacketFilter {
 
   @Override
   public Optional<String> obstacle() {
-    String hidden =
-        "the ports of %s cannot be listed, because one of its processes has other privileges than"
-            + " the user of ssh; connect as root";
-    return host.firewall()
-        .obstacle()
-        .or(() -> Optional.of(hidden.formatted(node)).filter(any -> hasHiddenPorts))
-        .or(() -> stray.map(this::describe));
+    if (host.runsTest()) {
+      return Optional.of(
+          host.name() + " runs the test too, so a partition would cut off its clients");
+    }
+    return hiddenPorts().or(() -> stray.map(this::describe));
+  }
+
+  /** Returns why the node may have ports that no rule covers, or empty if all are known. */
+  Optional<String> hiddenPorts() {
+    if (!hasHiddenPorts) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ("the ports of %s cannot be listed for the firewall, because one of its processes has"
+                + " other privileges than the user of ssh; connect as root")
+            .formatted(node));
   }
 
   private String describe(String way) {
@@ -159,9 +172,21 @@ final class HostFilter implements PacketFilter {
       stray = stray.or(() -> stray(now));
       hasChanged = !found.equals(ports);
       ports = found;
+      guard();
     }
     if (hasChanged) {
       InParallel.run("filtering", all, HostFilter::update);
+    }
+  }
+
+  /** Closes the node's known ports to the machines that are not admitted. */
+  void guard() {
+    synchronized (surveying) {
+      var rules = rules(Rule.ANYWHERE, "dport", ports, Action.DROP).toList();
+      if (!rules.equals(guardRules)) {
+        host.firewall().replace(guardChain, guardRules, rules);
+        guardRules = rules;
+      }
     }
   }
 

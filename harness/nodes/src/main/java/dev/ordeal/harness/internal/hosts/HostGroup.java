@@ -10,6 +10,7 @@ import dev.ordeal.harness.internal.services.Topology;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -35,6 +36,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The hosts of one cluster, and the place of each node on them. */
 final class HostGroup implements Machines, AutoCloseable {
@@ -168,6 +170,8 @@ final class HostGroup implements Machines, AutoCloseable {
               .formatted(connection.name(), BLOCK));
     }
     String address = address(connection);
+    var firewall = Firewall.of(connection);
+    connection.require("change the firewall", "admit " + admitted(connection));
     var programs = new Programs(connection, settings.uploads());
     programs.install(settings.install());
     nodes.forEach(
@@ -176,7 +180,6 @@ final class HostGroup implements Machines, AutoCloseable {
         address.equals(connection.facts().server())
             && isOfThisMachine(connection.facts().client())
             && refuses(address, firstPort);
-    var firewall = Firewall.of(connection, isOfThisMachine(address));
     connection.require(
         "change the firewall",
         "watch_strays %d %d %s %s"
@@ -191,8 +194,47 @@ final class HostGroup implements Machines, AutoCloseable {
             IntStream.range(firstPort, firstPort + portsBefore(nodes, nodes.size()))
                 .mapToObj(port -> new HostPort(address, port))
                 .toList());
-    var host = new Host(connection, address, firstPort, mayBeDirect, tunnel, programs, firewall);
+    var host =
+        new Host(
+            connection,
+            address,
+            firstPort,
+            mayBeDirect,
+            isOfThisMachine(address),
+            tunnel,
+            programs,
+            firewall);
     nodes.forEach(node -> byNode.put(node, host));
+  }
+
+  /** Returns the addresses that may connect to the nodes of a host, separated by spaces. */
+  private String admitted(HostConnection connection) {
+    var ofHosts =
+        connections.stream()
+            .flatMap(
+                peer -> Stream.of((address(peer) + " " + peer.facts().addresses()).split(" ")));
+    return Stream.concat(ofHosts, addressesOfTest(connection).stream())
+        .filter(address -> address.matches("[0-9a-f.:]+"))
+        .distinct()
+        .collect(Collectors.joining(" "));
+  }
+
+  /**
+   * Returns the addresses of this machine as a host sees them. Behind NAT, that is the router's. A
+   * jump host does not count, because the tunnel ends on the host itself.
+   */
+  private List<String> addressesOfTest(HostConnection connection) {
+    String client = connection.facts().client();
+    if (!isOfThisMachine(client)) {
+      return connection.usesJumpHost() ? List.of() : List.of(client);
+    }
+    // The nodes may be in another network than sshd. This looks up the route, and sends nothing.
+    try (var socket = new DatagramSocket()) {
+      socket.connect(new InetSocketAddress(address(connection), FIRST_PORT));
+      return List.of(client, socket.getLocalAddress().getHostAddress());
+    } catch (IOException noRoute) {
+      return List.of(client);
+    }
   }
 
   private static boolean isOfThisMachine(String address) {
@@ -234,7 +276,7 @@ final class HostGroup implements Machines, AutoCloseable {
     return addresses;
   }
 
-  /** Creates the packet filter of a node. */
+  /** Creates the packet filter of a node, which guards its declared ports from now on. */
   HostFilter newFilter(String node) {
     var filter =
         new HostFilter(
@@ -244,6 +286,7 @@ final class HostGroup implements Machines, AutoCloseable {
             addresses(node).values().stream().map(HostPort::port).toList(),
             topology.of(node).isJob(),
             filters);
+    filter.guard();
     filters.add(filter);
     return filter;
   }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Changes the chains of a run rule by rule, because sudo may allow {@code iptables} but not {@code
@@ -28,9 +29,11 @@ record Iptables(HostConnection host) implements Firewall {
       rules.forEach(rule -> commands.add("-A " + name(chain) + " " + text(rule)));
       old.forEach(any -> commands.add("-D " + name(chain) + " 1"));
     }
+    boolean isIpv4 = Stream.concat(old.stream(), rules.stream()).allMatch(Rule::hasSource);
+    String program = isIpv4 ? "firewall -w " : "firewalls -w ";
     host.require(
         "change the firewall",
-        commands.stream().map("firewall -w "::concat).collect(Collectors.joining(" && ")));
+        commands.stream().map(program::concat).collect(Collectors.joining(" && ")));
   }
 
   private static String text(Rule rule) {
@@ -44,8 +47,9 @@ record Iptables(HostConnection host) implements Firewall {
           case COUNT_CONNECTIONS -> "-m tcp --tcp-flags SYN,ACK SYN";
           case COUNT_DATA -> rule.isTcp() ? "-m tcp --tcp-flags PSH PSH" : "";
         };
-    return "-s %s -p %s -m multiport --%ss %s %s"
-        .formatted(rule.source(), rule.protocol(), rule.side(), rule.portList(), action);
+    String source = rule.hasSource() ? "-s " + rule.source() : "";
+    return "%s -p %s -m multiport --%ss %s %s"
+        .formatted(source, rule.protocol(), rule.side(), rule.portList(), action);
   }
 
   @Override

@@ -27,8 +27,9 @@ record Nftables(HostConnection host) implements Firewall {
           case COUNT_CONNECTIONS -> "tcp flags & (syn | ack) == syn counter";
           case COUNT_DATA -> rule.isTcp() ? "tcp flags & psh == psh counter" : "counter";
         };
-    return "ip saddr %s %s %s { %s } %s"
-        .formatted(rule.source(), rule.protocol(), rule.side(), rule.portList(), action);
+    String source = rule.hasSource() ? "ip saddr " + rule.source() : "";
+    return "%s %s %s { %s } %s"
+        .formatted(source, rule.protocol(), rule.side(), rule.portList(), action);
   }
 
   @Override

@@ -272,13 +272,15 @@ final class RemoteService extends StartingHost {
   }
 
   /**
-   * A run with the wrong program proves nothing. Called after the first start and the final heal.
+   * A run with the wrong program proves nothing, and one with unknown ports is unsafe. Called after
+   * the first start and the final heal.
    */
   @Override
   protected Optional<String> broken() {
     return spec().nodeNames().stream()
         .filter(name -> nodes.containsKey(name) && node(name).process.alive())
-        .flatMap(name -> node(name).host.programs().shadowing(name).stream())
+        .flatMap(name ->
+            node(name).host.programs().shadowing(name).or(node(name).filter::hiddenPorts).stream())
         .findFirst();
   }
 

@@ -3,6 +3,7 @@ package dev.ordeal.harness.internal.hosts;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,20 +69,35 @@ final class SshClient {
    *
    * @param forwards the values of {@code -L}
    */
-  synchronized Process start(List<String> forwards, boolean mergesErrors) {
+  Process start(List<String> forwards, boolean mergesErrors) {
+    var options = new ArrayList<String>();
+    if (forwards.isEmpty()) {
+      options.addAll(List.of("-o", "ClearAllForwardings=yes"));
+    } else {
+      // A shared connection would keep the forwards after this one has ended.
+      options.addAll(List.of("-o", "ControlPath=none"));
+      forwards.forEach(forward -> options.addAll(List.of("-L", forward)));
+    }
+    return ssh(options, mergesErrors);
+  }
+
+  /** Returns whether the user's configuration has a ProxyJump or a ProxyCommand for the host. */
+  boolean usesJumpHost() {
+    try (var settings = ssh(List.of("-G"), /* mergesErrors= */ true).inputReader()) {
+      return settings.lines().anyMatch(line -> line.matches("proxy(jump|command) .*"));
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private synchronized Process ssh(List<String> options, boolean mergesErrors) {
     if (isClosed) {
       throw new IllegalStateException("the connection to " + host + " is closed");
     }
     var command = new ArrayList<>(List.of("ssh", "-T"));
     config.ifPresent(file -> command.addAll(List.of("-F", file.toAbsolutePath().toString())));
     OPTIONS.forEach(option -> command.addAll(List.of("-o", option)));
-    if (forwards.isEmpty()) {
-      command.addAll(List.of("-o", "ClearAllForwardings=yes"));
-    } else {
-      // A shared connection would keep the forwards after this one has ended.
-      command.addAll(List.of("-o", "ControlPath=none"));
-      forwards.forEach(forward -> command.addAll(List.of("-L", forward)));
-    }
+    command.addAll(options);
     command.addAll(List.of("--", host, "exec env ORDEAL_PROCESS=" + token + "/ bash --norc -s"));
     var builder = new ProcessBuilder(command).redirectErrorStream(mergesErrors);
     // The ssh of a jump host gets none of the options, and would prompt on the terminal.

@@ -73,8 +73,9 @@ guard() {
 clean() {
   local link left=
   trap '' TERM
+  # A process that survives stays behind the firewall.
   finish "$token/" || left+=" the processes ${found[*]};"
-  remove_firewall 2>/dev/null || left+=" the firewall rules named after $token;"
+  [[ ! $left ]] && remove_firewall 2>/dev/null || left+=" the firewall rules named after $token;"
   for link in /tmp/ordeal-ports-*; do
     if [[ $link -ef $root ]]; then rm -f -- "$link"; fi
   done
@@ -426,7 +427,19 @@ is_bound() {
   done
 }
 
-# The firewall. Each node has a chain that counts packets, and then one that drops them. The chain `out` counts strays.
+# Prints the IP addresses of this host.
+addresses() {
+  local kind rest leaf hex
+  while read -r kind rest; do
+    if [[ $kind == '|--' ]]; then leaf=$rest; elif [[ "$kind $rest" == '/32 host LOCAL' ]]; then echo "$leaf"; fi
+  done </proc/net/fib_trie
+  while read -r hex _; do
+    echo "${hex:0:4}:${hex:4:4}:${hex:8:4}:${hex:12:4}:${hex:16:4}:${hex:20:4}:${hex:24:4}:${hex:28:4}"
+  done </proc/net/if_inet6
+} 2>/dev/null
+
+# The firewall. Each node has three chains: `sum` counts its peers' packets, `cut` drops them in a partition, and `own`
+# drops those of all other machines. The chain `out` counts strays. No rule accepts, so the host's own rules still apply.
 
 privileged() { if ((EUID == 0)); then "$@"; else sudo -n "$@"; fi; }
 
@@ -441,6 +454,8 @@ firewall6() {
   grep -qsv ' lo$' /proc/net/if_inet6 || return 0
   read -r program <"$root/firewall" && privileged "${program%iptables}ip6tables" "$@"
 }
+
+firewalls() { firewall "$@" && firewall6 "$@"; }
 
 open_firewall() {
   local name
@@ -457,32 +472,48 @@ open_firewall() {
 
 # The chain `check` is never entered. It shows that the kernel has each kind of rule.
 open_nft() {
-  local chain chains='' jumps=''
-  for chain in $(chain_names); do chains+="chain $chain { }; " jumps+="jump $chain; "; done
-  firewall -f - <<<"table inet ordeal_$token { $chains
-    chain input { type filter hook input priority -10; $jumps }
+  firewall -f - <<<"table inet ordeal_$token { $(each_chain 'chain %s { }; ' sum cut own)
+    chain input { type filter hook input priority -10; $(each_chain 'jump %s; ' sum cut) }
     chain out { type filter hook output priority -10; }
     chain check { tcp dport { 1, 2 } counter reject with tcp reset; udp dport 1 reject; }
   }"
 }
 
 open_iptables() {
-  local chain tables first=ORDEAL-$token-cut0
-  firewall -w -N "ORDEAL-$token" || return
-  for chain in $(chain_names); do
-    firewall -w -N "ORDEAL-$token-$chain" && firewall -w -A "ORDEAL-$token" -j "ORDEAL-$token-$chain" || return
-  done
-  for tables in firewall firewall6; do
-    "$tables" -w -N "ORDEAL-$token-out" && "$tables" -w -I OUTPUT -j "ORDEAL-$token-out" || return
-  done
-  firewall -w -A "$first" -p tcp -m multiport --dports 1,2 -j REJECT --reject-with tcp-reset &&
-    firewall -w -F "$first" && firewall -w -I INPUT -j "ORDEAL-$token"
+  local chain run=ORDEAL-$token
+  for chain in in out $(each_chain '%s ' sum cut own); do firewalls -w -N "$run-$chain" || return; done
+  for chain in $(each_chain '%s ' sum cut); do firewall -w -A "$run-in" -j "$run-$chain" || return; done
+  firewall -w -A "$run-cut0" -p tcp -m multiport --dports 1,2 -j REJECT --reject-with tcp-reset &&
+    firewall -w -F "$run-cut0" && firewalls -w -I OUTPUT -j "$run-out" && firewalls -w -I INPUT -j "$run-in"
+}
+
+# `admit ADDRESS...` passes incoming packets to the chains `own`, except those from this host or these addresses, and
+# the responses to what this host has sent.
+admit() {
+  local address chain version rules='iifname lo return; ct direction reply return; ' input=ORDEAL-$token-in
+  case $(<"$root/firewall") in
+    */nft)
+      for address; do
+        [[ $address == *:* ]] && version=6 || version=
+        rules+="ip$version saddr $address return; "
+      done
+      firewall -f - <<<"table inet ordeal_$token { chain input { $rules $(each_chain 'jump %s; ' own) }; }"
+      ;;
+    */iptables)
+      firewalls -w -A "$input" -i lo -j RETURN && firewalls -w -A "$input" -m conntrack --ctdir REPLY -j RETURN || return
+      for address; do
+        [[ $address == *:* ]] && version=6 || version=
+        "firewall$version" -w -A "$input" -s "$address" -j RETURN || return
+      done
+      for chain in $(each_chain '%s ' own); do firewalls -w -A "$input" -j "ORDEAL-$token-$chain" || return; done
+      ;;
+  esac
 }
 
 # `watch_strays FIRST LAST ADDRESS PEER...` counts the packets to a range of ports that no partition would drop: those
 # that do not go from this host's address to that of a peer.
 watch_strays() {
-  local peer protocol tables rules='oifname lo return; ' chain=ORDEAL-$token-out
+  local peer protocol rules='oifname lo return; ' chain=ORDEAL-$token-out
   case $(<"$root/firewall") in
     */nft)
       for peer in "${@:4}"; do rules+="ip saddr $3 ip daddr $peer return; "; done
@@ -491,9 +522,7 @@ watch_strays() {
       ;;
     */iptables)
       for peer in "${@:4}"; do firewall -w -A "$chain" -s "$3" -d "$peer" -j RETURN || return; done
-      for tables in firewall firewall6; do
-        for protocol in tcp udp; do "$tables" -w -A "$chain" ! -o lo -p "$protocol" --dport "$1:$2" || return; done
-      done
+      for protocol in tcp udp; do firewalls -w -A "$chain" ! -o lo -p "$protocol" --dport "$1:$2" || return; done
       ;;
   esac
 }
@@ -501,14 +530,16 @@ watch_strays() {
 has_strays() {
   case $(<"$root/firewall") in
     */nft) firewall list chain inet "ordeal_$token" out ;;
-    */iptables) firewall -w -nvxL "ORDEAL-$token-out"; firewall6 -w -nvxL "ORDEAL-$token-out" ;;
+    */iptables) firewalls -w -nvxL "ORDEAL-$token-out" ;;
   esac | grep -qE 'counter packets [1-9]|^ *[1-9].* dpts?:'
 }
 
-chain_names() {
+# `each_chain FORMAT KIND...` prints the name of each node's chain of these kinds.
+each_chain() {
   local kind index
-  for kind in sum cut; do
-    for ((index = 0; index < nodes; index++)); do echo "$kind$index"; done
+  for kind in "${@:2}"; do
+    # shellcheck disable=SC2059 # It is a format.
+    for ((index = 0; index < nodes; index++)); do printf "$1" "$kind$index"; done
   done
 }
 
@@ -517,16 +548,13 @@ remove_firewall() {
   case $(cat -- "$root/firewall") in
     */nft) ! firewall list table inet "ordeal_$token" >/dev/null || firewall delete table inet "ordeal_$token" ;;
     */iptables)
-      firewall -w -n -L "ORDEAL-$token" >/dev/null || return 0
       for tables in firewall firewall6; do
-        "$tables" -w -n -L "ORDEAL-$token-out" >/dev/null || continue
+        "$tables" -w -n -L "ORDEAL-$token-in" >/dev/null || continue
+        "$tables" -w -D INPUT -j "ORDEAL-$token-in"
         "$tables" -w -D OUTPUT -j "ORDEAL-$token-out"
-        "$tables" -w -F "ORDEAL-$token-out" && "$tables" -w -X "ORDEAL-$token-out" || status=1
-      done
-      firewall -w -D INPUT -j "ORDEAL-$token"
-      for chain in '' $(chain_names); do
-        chain=ORDEAL-$token${chain:+-$chain}
-        firewall -w -F "$chain" && firewall -w -X "$chain" || status=1
+        for chain in in out $(each_chain '%s ' sum cut own); do
+          "$tables" -w -F "ORDEAL-$token-$chain" && "$tables" -w -X "ORDEAL-$token-$chain" || status=1
+        done
       done
       return $status
       ;;

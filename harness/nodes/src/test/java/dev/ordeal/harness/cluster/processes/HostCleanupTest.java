@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.testing.TestHosts;
@@ -105,6 +106,34 @@ class HostCleanupTest {
     PosixSignals.send("STOP", List.of(Objects.requireNonNull(jvm).pid()));
 
     awaitClean(tokens);
+  }
+
+  /** The login cannot kill a process that it has started with sudo. */
+  @Test
+  @Tag("long")
+  void the_rules_stay_as_long_as_a_process_does() throws IOException {
+    var backend = EchoNodes.of(1).on(SshHosts.of(TestHosts.H3).config(TestHosts.CONFIG));
+    var cluster = EchoNodes.open(backend, folder);
+    String token = EchoNodes.token(cluster.nodes().getFirst());
+    String input = "/var/tmp/input-" + token;
+    TestHosts.run(
+        TestHosts.H3,
+        """
+        source /var/tmp/ordeal-%s/library; mark $token/; mkfifo %s
+        sudo -n /usr/sbin/nft -f - <%2$s &>/dev/null &
+        ulimit -S -x unlimited; sleep 600 >%2$s 2>&1 </dev/null & echo $! >%2$s.pid
+        """
+            .formatted(token, input));
+    try {
+      assertThatThrownBy(cluster::close).hasMessageContainingAll("processes", "firewall rules");
+      assertThat(TestHosts.remains(TestHosts.H3, token))
+          .contains("table inet ordeal_" + token + " {");
+    } finally {
+      TestHosts.run(
+          TestHosts.H3,
+          "kill $(<%s.pid); rm %1$s*; sudo -n /usr/sbin/nft delete table inet ordeal_%2$s"
+              .formatted(input, token));
+    }
   }
 
   @Test

@@ -526,12 +526,8 @@ class SshHostsTest {
   }
 
   @Test
-  void without_sudo_only_partitions_are_missing() throws IOException {
-    var hosts = SshHosts.of(H1, "guest@" + H2).config(TestHosts.CONFIG);
-    try (var cluster = open(EchoNodes.of(2).withDisks().withClocks().on(hosts))) {
-      var link = new Link("n2", "n1");
-      assertThat(cluster.capability(Network.class).orElseThrow().objection(Set.of(link), CUT))
-          .hasValueSatisfying(why -> assertThat(why).contains("sudo", "guest@ordeal-h2"));
+  void hosts_have_no_faults_of_disks_and_clocks() throws IOException {
+    try (var cluster = open(EchoNodes.of(1).withDisks().withClocks())) {
       assertThat(cluster.capability(Disks.class)).isEmpty();
       assertThat(cluster.whyNot(Clocks.class).orElseThrow()).contains("on hosts");
     }
