@@ -53,7 +53,7 @@ class ReplicatedOnHostsTest {
   @Test
   @Tag("long")
   void a_stranger_cannot_connect_to_redis_shards_or_their_bus() throws IOException {
-    assertClosed(Service.redis("db").replicated(Replication.SHARDED), 12);
+    assertClosed(Service.redis("db").replicated(Replication.SHARDED), 18);
   }
 
   private void assertClosed(Service server, int ports) throws IOException {
