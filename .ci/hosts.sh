@@ -12,7 +12,7 @@
 #   ordeal-h3   is reached only through the jump host ordeal-h1; sudo allows both; it lacks the locale of its logins
 # The user `guest` of each may not use sudo. The folder /run/noexec of each allows no programs.
 # Port 2203 of ordeal-h1 leads to the SSH server of ordeal-h3 through NAT.
-# The network namespace ordeal-stranger is another machine in the hosts' network. Each 10.98.0.N also has fd98::N.
+# The network namespace ordeal-outsider is another machine in the hosts' network. Each 10.98.0.N also has fd98::N.
 set -euo pipefail
 . "$(dirname "$0")/packages.sh"
 PATH="$PATH:/usr/sbin"
@@ -122,7 +122,7 @@ END
   # A container engine makes the kernel drop what crosses other bridges.
   iptables -I FORWARD -i "$bridge" -o "$bridge" -j ACCEPT
   for name in "${names[@]}"; do start "$name" "$net.$((++number))"; done
-  plug_in stranger "$net.200"
+  plug_in outsider "$net.200"
   ip netns exec ordeal-h1 sh -ec "echo 1 >/proc/sys/net/ipv4/ip_forward
     iptables -t nat -A PREROUTING -p tcp --dport 2203 -j DNAT --to-destination $net.3:22
     iptables -t nat -A POSTROUTING -s $net.254 -j MASQUERADE"
@@ -136,7 +136,7 @@ END
 
 down() {
   local name
-  for name in "${names[@]}" stranger; do
+  for name in "${names[@]}" outsider; do
     if [ -e "/run/netns/ordeal-$name" ]; then
       while ip netns pids "ordeal-$name" | grep -q .; do
         ip netns pids "ordeal-$name" | xargs -r kill -9 2>/dev/null || true

@@ -73,10 +73,13 @@ class SecretsTest {
       textBlock =
           """
           app|--password|a b|--secret=c d|-v => app --password *** --secret=*** -v
-          app|serve|--licence|gold|--pin=abc|-pgold|FEE=gold => app serve --licence *** --pin=*** -p*** FEE=***
-          app|--port|8080|--peer=127.0.0.1:80|--sync|yes => app --port 8080 --peer=127.0.0.1:80 --sync yes
+          app|serve|--licence|gold|--pin=abc => app serve --licence *** --pin=***
+          app|-pgold|FEE=gold => app -p*** FEE=***
+          app|--port|8080|--peer=127.0.0.1:80 => app --port 8080 --peer=127.0.0.1:80
+          app|--sync|yes => app --sync yes
           app|--password|1234|https://gold@host => app --password *** ***
-          java|-Xmx64m|-XX:+UseSerialGC|-Da.b=gold|com.shop.Main => java -Xmx64m -XX:+UseSerialGC -Da.b=*** com.shop.Main
+          java|-Xmx64m|-XX:+UseSerialGC => java -Xmx64m -XX:+UseSerialGC
+          java|-Da.b=gold|com.shop.Main => java -Da.b=*** com.shop.Main
           """)
   void a_command_shows_only_harmless_values(String words, String shown) {
     assertThat(CommandText.of(List.of(words.split("\\|")))).isEqualTo(shown);

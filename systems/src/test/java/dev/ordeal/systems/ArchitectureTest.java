@@ -153,7 +153,9 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             JavaClass.Predicates.resideInAPackage("dev.ordeal.toxiproxy..")
-                .and(JavaClass.Predicates.resideOutsideOfPackage("..internal.certificates")))
+                .and(
+                    JavaClass.Predicates.resideOutsideOfPackages(
+                        "..internal.access", "..internal.certificates")))
         .check(CLASSES);
   }
 

@@ -52,6 +52,7 @@ abstract class ModuleRules {
           "results.internal.environment",
           "results.internal.recheck",
           "results.internal.secrets",
+          "toxiproxy.internal.access",
           "toxiproxy.internal.certificates",
           "toxiproxy.internal.gateway",
           "toxiproxy.proxy.internal.ports");

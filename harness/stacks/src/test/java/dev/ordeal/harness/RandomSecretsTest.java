@@ -40,7 +40,8 @@ class RandomSecretsTest {
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789";
   private static final List<String> PLACES =
       List.of(
-          "GITHUB_TOKEN AWS_SECRET_ACCESS_KEY DATABASE_URL UNNAMED STRIPE_KEY DB_PW DB_PASSWORD_ADMIN LICENCE auth-key option user sig Authorization X-Tenant"
+          ("GITHUB_TOKEN AWS_SECRET_ACCESS_KEY DATABASE_URL UNNAMED STRIPE_KEY DB_PW"
+                  + " DB_PASSWORD_ADMIN LICENCE auth-key option user sig Authorization X-Tenant")
               .split(" "));
 
   @TempDir private Path folder;

@@ -23,7 +23,7 @@ public final class TestHosts {
   public static final String H3 = "ordeal-h3";
 
   /** A machine in the hosts' network that has no SSH server, and belongs to no run. */
-  public static final String STRANGER = "ordeal-stranger";
+  public static final String OUTSIDER = "ordeal-outsider";
 
   /** Prints each argument that accepts a TCP connection. */
   private static final String CONNECT =

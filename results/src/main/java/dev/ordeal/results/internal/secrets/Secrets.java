@@ -84,7 +84,8 @@ public final class Secrets {
   private static final Pattern VARIABLE =
       Pattern.compile(
           NAME
-              + "|(?:(?i:token|key|authorization|cookie|signature|(?<![a-z])(?:pass|pw|auth|sig|salt))"
+              + "|(?:(?i:token|key|authorization|cookie|signature"
+              + "|(?<![a-z])(?:pass|pw|auth|sig|salt))"
               + "|Pass|Pw|Auth|Sig|Salt)\\d*$");
 
   /** A setting within a command, a URL or a variable, whose name is the first group. */

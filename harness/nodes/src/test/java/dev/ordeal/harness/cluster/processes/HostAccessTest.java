@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import static dev.ordeal.testing.TestHosts.H1;
 import static dev.ordeal.testing.TestHosts.H2;
 import static dev.ordeal.testing.TestHosts.H3;
-import static dev.ordeal.testing.TestHosts.STRANGER;
+import static dev.ordeal.testing.TestHosts.OUTSIDER;
 import static dev.ordeal.testing.TestHosts.reachable;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -71,7 +71,7 @@ class HostAccessTest {
   }
 
   @Test
-  void a_stranger_reaches_no_port_of_a_node_at_any_address() throws IOException {
+  void an_outsider_reaches_no_port_of_a_node_at_any_address() throws IOException {
     var backend =
         EchoNodes.after(3, "exec perl any.pl [::]:0 [::]:${0#*:} >ports")
             .file("any.pl", EchoNodes.SERVER.replace("INET", "IP"));
@@ -79,11 +79,11 @@ class HostAccessTest {
       var addresses = addresses(cluster);
       var ssh = List.of("10.98.0.1:22", "10.98.0.2:22", "10.98.0.3:22");
       assertThat(addresses).hasSize(14);
-      assertThat(reachable(STRANGER, addresses)).isEmpty();
-      assertThat(reachable(STRANGER, ssh)).hasSameSizeAs(ssh);
+      assertThat(reachable(OUTSIDER, addresses)).isEmpty();
+      assertThat(reachable(OUTSIDER, ssh)).hasSameSizeAs(ssh);
 
       EchoNodes.isolateFirst(cluster);
-      assertThat(reachable(STRANGER, addresses)).isEmpty();
+      assertThat(reachable(OUTSIDER, addresses)).isEmpty();
 
       cluster.capability(Network.class).orElseThrow().heal();
       var processes = cluster.capability(Processes.class).orElseThrow();
@@ -91,7 +91,7 @@ class HostAccessTest {
       cluster.nodes().forEach(processes::start);
       addresses = addresses(cluster);
       assertThat(reachable(H2, addresses)).hasSize(14);
-      assertThat(reachable(STRANGER, addresses)).isEmpty();
+      assertThat(reachable(OUTSIDER, addresses)).isEmpty();
     }
   }
 
@@ -123,7 +123,7 @@ class HostAccessTest {
       var late = List.of(line.replace("port ", "10.98.0.1:"));
 
       new ClusterDriver(cluster)
-          .eventually("it is closed", () -> reachable(STRANGER, late).isEmpty());
+          .eventually("it is closed", () -> reachable(OUTSIDER, late).isEmpty());
 
       assertThat(reachable(H1, late)).isEqualTo(late);
     }
@@ -141,7 +141,8 @@ class HostAccessTest {
         use IO::Socket::INET;
         my $socket = IO::Socket::INET->new(Proto => "udp"); $socket->bind(0, INADDR_ANY);
         open my $port, ">port"; print $port $socket->sockport; close $port;
-        open my $go, "<go"; $socket->send("query", 0, pack_sockaddr_in(<$go>, inet_aton "10.98.0.200"));
+        open my $go, "<go";
+        $socket->send("query", 0, pack_sockaddr_in(<$go>, inet_aton "10.98.0.200"));
         $socket->recv(my $data, 99); open my $first, ">first"; print $first $data;
         """;
     var backend =
@@ -153,7 +154,7 @@ class HostAccessTest {
 
       var first =
           TestHosts.asRoot(
-              STRANGER,
+              OUTSIDER,
               """
               cd %s; echo unasked >/dev/udp/%s/$(<udp)
               timeout 30 perl -MIO::Socket::INET -e '

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.services;
 import static dev.ordeal.testing.TestHosts.H1;
 import static dev.ordeal.testing.TestHosts.H2;
 import static dev.ordeal.testing.TestHosts.H3;
-import static dev.ordeal.testing.TestHosts.STRANGER;
+import static dev.ordeal.testing.TestHosts.OUTSIDER;
 import static dev.ordeal.testing.TestHosts.reachable;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,19 +40,19 @@ class ReplicatedOnHostsTest {
 
   @Test
   @Tag("ci")
-  void a_stranger_cannot_connect_to_postgres() throws IOException {
+  void an_outsider_cannot_connect_to_postgres() throws IOException {
     assertClosed(Service.postgres("db").replicated(), 2);
   }
 
   @Test
   @Tag("ci")
-  void a_stranger_cannot_connect_to_redis_or_its_sentinels() throws IOException {
+  void an_outsider_cannot_connect_to_redis_or_its_sentinels() throws IOException {
     assertClosed(Service.redis("db").replicated(), 6);
   }
 
   @Test
   @Tag("long")
-  void a_stranger_cannot_connect_to_redis_shards_or_their_bus() throws IOException {
+  void an_outsider_cannot_connect_to_redis_shards_or_their_bus() throws IOException {
     assertClosed(Service.redis("db").replicated(Replication.SHARDED), 18);
   }
 
@@ -69,13 +69,13 @@ class ReplicatedOnHostsTest {
       }
       var network = cluster.capability(Network.class).orElseThrow();
       assertThat(addresses).hasSize(ports);
-      assertThat(reachable(STRANGER, addresses)).isEmpty();
+      assertThat(reachable(OUTSIDER, addresses)).isEmpty();
 
       network.cut(Grudge.between(List.copyOf(sides)), Network.Cut.BLACKHOLE);
-      assertThat(reachable(STRANGER, addresses)).isEmpty();
+      assertThat(reachable(OUTSIDER, addresses)).isEmpty();
 
       network.heal();
-      assertThat(reachable(STRANGER, addresses)).isEmpty();
+      assertThat(reachable(OUTSIDER, addresses)).isEmpty();
       assertThat(reachable(H2, addresses)).hasSize(ports);
     }
   }
