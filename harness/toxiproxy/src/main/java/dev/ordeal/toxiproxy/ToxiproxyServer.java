@@ -244,7 +244,10 @@ public final class ToxiproxyServer implements AutoCloseable {
       Metrics metrics = new Metrics(calls, resources.traffic(), proxyMetrics, runtimeMetrics);
       InetSocketAddress address = new InetSocketAddress(InetAddress.getByName(host), port);
       Api api = new Api(calls, proxies, metrics);
-      HttpServer http = HttpServer.start(address, api, digest);
+      HttpServer http =
+          digest.isPresent()
+              ? HttpServer.guard(address, api, digest.get())
+              : HttpServer.start(address, api);
       return new ToxiproxyServer(resources, calls, proxies, api, http);
     }
   }

@@ -47,13 +47,20 @@ public final class HttpServer implements AutoCloseable {
   /**
    * Starts a server that serves the API on the given address.
    *
-   * @param digest the digest of the secret that requests must present, if any
    * @throws IOException if the address cannot be bound
    */
-  public static HttpServer start(InetSocketAddress address, Api api, Optional<String> digest)
+  public static HttpServer start(InetSocketAddress address, Api api) throws IOException {
+    return listen(address, api::dispatch);
+  }
+
+  /**
+   * Starts a server that serves the API to requests that present the secret with this digest.
+   *
+   * @throws IOException if the address cannot be bound
+   */
+  public static HttpServer guard(InetSocketAddress address, Api api, String digest)
       throws IOException {
-    return listen(
-        address, digest.isPresent() ? new SecretPath(digest.get(), api::dispatch) : api::dispatch);
+    return listen(address, new SecretPath(digest, api::dispatch));
   }
 
   /**
