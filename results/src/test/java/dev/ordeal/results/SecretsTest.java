@@ -35,6 +35,8 @@ class SecretsTest {
         "curl -fsu admin:# http://app:80/",
         "curl --user 'admin:#' http://app:80/",
         "amqp://guest:#@mq:5672/ redis://:#@cache",
+        "app --user ada:# --port 1",
+        "redis-server --user app on ># allkeys",
         "jdbc:oracle:thin:scott/#@db",
         "jdbc:postgresql://db:5432/shop?user=a@b&password=#&ssl=true",
         "http://app/health?token=#&key=7",
@@ -52,10 +54,19 @@ class SecretsTest {
     assertThat(Secrets.redact(safe)).isEqualTo(safe);
   }
 
+  @Test
+  void a_password_is_known_from_a_go_data_source_and_in_its_decoded_form() {
+    Secrets.remember(
+        List.of("app", "root:gopher-one@tcp(db:3306)/shop"),
+        Map.of("DB", "postgres://app:p%40ss%2Fword@db/shop", "CREDS", "other-one"));
+    assertThat(Secrets.redact("gopher-one, p@ss/word, other-one")).isEqualTo("***, ***, ***");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
         "pg_isready -p 5432 -U shop",
+        "docker run --user 1000:1000 app",
         "mysql -P3306 -p shop",
         "psql --no-password shop",
         "write token 17 {token=17, key=k1} PUT /lock?token=17&fencing_token=a1",

@@ -111,6 +111,7 @@ class RandomSecretsTest {
             new Workload("reads", client, reads, reads.limit(1), "none", _ -> Verdict.valid()))
         .faults(NoFaults.PLAN)
         .forbidLogLine("rejected +[a-z]{24}")
+        .forbidLogLine(secrets.get("DB_PW") + "|never")
         .time(Duration.parse(arguments[2]))
         .recovery(ofSeconds(1))
         .store(RunStore.at(Path.of(arguments[1])))

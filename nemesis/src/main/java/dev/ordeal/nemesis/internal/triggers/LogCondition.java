@@ -5,6 +5,7 @@ import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.nemesis.internal.injection.Capabilities;
 import dev.ordeal.nemesis.internal.injection.Selector;
+import dev.ordeal.results.internal.secrets.Secrets;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
@@ -35,7 +36,7 @@ public record LogCondition(String words, String nodes, Pattern pattern, Selector
 
   private void read(String line, Node node, Watch watch) {
     if (pattern.matcher(line).find()) {
-      watch.saw(node, brief(line));
+      watch.saw(node, brief(Secrets.redact(line)));
     }
   }
 

@@ -2,6 +2,8 @@ package dev.ordeal.results.internal.secrets;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -11,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,6 +54,9 @@ public final class Secrets {
       Stream.of(
               "(?:://[^\\s:/@]*+:|jdbc:oracle:\\w+:[^\\s:/@]++/)(?!\\d+[/?;,])(\\S[^\\s/]*)@",
               "://[^\\s:/@]*+:(?!\\d+[/?;,])([^\\s@]{1,200})@",
+              "(?<![\\w.-])[\\w.-]++:([^\\s@]{1,200})@(?:tcp|unix)\\(",
+              "--user (?:\\S++ ){0,20}?on (?:\\S++ ){0,20}?>([^\\s']++)",
+              "--user(?:=|" + GAP + ")[\\w.-]++:(?!//)" + NO_NUMBER + VALUE,
               "(?i:authorization)[\"']?[:=] *+[\\[\"']?+(?:(?i:basic|bearer|token|apikey) ++)?+"
                   + VALUE,
               "(?i:cookie)[\"']?[:=] *+[\\[\"']?+[\\w.-]++=([^\\s\"';]++(?:;"
@@ -77,14 +83,15 @@ public final class Secrets {
   /** Each context contains one of these, so that most texts need no regular expression. */
   private static final List<String> HINTS =
       List.of(
-          "@ pass pwd secret credential auth key token identified user_ -p -a curl etcdctl cookie"
+          ("@ pass pwd secret credential auth key token identified user_ --user -p -a curl"
+                  + " etcdctl cookie")
               .split(" "));
 
   /** A name that suggests a credential. A value that is masked needlessly does little harm. */
   private static final Pattern VARIABLE =
       Pattern.compile(
           NAME
-              + "|(?:(?i:token|key|authorization|cookie|signature"
+              + "|(?:(?i:token|key|authorization|cookie|signature|creds"
               + "|(?<![a-z])(?:pass|pw|auth|sig|salt))"
               + "|Pass|Pw|Auth|Sig|Salt)\\d*$");
 
@@ -208,11 +215,20 @@ public final class Secrets {
 
   /** Notes a credential. */
   public static void rememberValue(String value) {
-    value
-        .lines()
+    Stream.concat(value.lines(), decoded(value).stream())
         .map(String::strip)
         .filter(line -> !COMMON.matcher(line).matches() && !ValueKinds.isPath(line))
         .forEach(KnownSecrets::add);
+  }
+
+  /** A node may print the password of a URL as its driver has decoded it. */
+  private static Optional<String> decoded(String value) {
+    try {
+      return Optional.of(URLDecoder.decode(value, StandardCharsets.UTF_8))
+          .filter(_ -> value.contains("%"));
+    } catch (IllegalArgumentException notEncoded) {
+      return Optional.empty();
+    }
   }
 
   /** Returns the value of a system property without credentials, which it also notes. */

@@ -1,6 +1,7 @@
 package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.harness.cluster.LastWords;
+import dev.ordeal.harness.internal.RightsHint;
 import dev.ordeal.results.internal.secrets.CommandText;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.IOException;
@@ -114,6 +115,7 @@ public final class NodeLog {
     text.append(lines.isEmpty() ? "it printed nothing" : "the last lines of its log");
     text.append(" (").append(file.getFileName()).append(")");
     lines.forEach(line -> text.append("\n  | ").append(brief(Secrets.redact(line))));
+    text.append(RightsHint.after(text.toString()));
     return text.append("\ncommand: ").append(commandText(command)).toString();
   }
 

@@ -9,6 +9,7 @@ import java.util.Set;
 public enum Declaration {
   REPLICAS("replicas", Need.STARTED),
   REPLICATED("replicated", Need.LASTING, Need.PORT),
+  ADMIN_ACCESS("withAdminAccess", Need.STARTED),
   CONTROLLER("controller", Need.STARTED, Need.LASTING),
   DEPENDS_ON("dependsOn"),
   PORT("port", Need.LASTING, Need.PORT),

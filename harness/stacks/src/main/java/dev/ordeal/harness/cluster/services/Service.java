@@ -330,7 +330,8 @@ public final class Service {
    */
   public Service withAdminAccess() {
     builtIn("withAdminAccess()");
-    return LocalServers.withAdminAccess(this, spec.server().orElseThrow());
+    Service admin = LocalServers.withAdminAccess(this, spec.server().orElseThrow());
+    return admin.declare(Declaration.ADMIN_ACCESS, admin.spec);
   }
 
   /**

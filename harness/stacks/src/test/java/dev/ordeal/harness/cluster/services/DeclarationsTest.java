@@ -61,6 +61,7 @@ class DeclarationsTest {
       List.of(
           option("replicas", db -> db.replicas(3), NOT_STARTED),
           option("replicated", db -> db.replicated(), allBut(Kind.BUILT_IN, Kind.IMAGE)),
+          option("withAdminAccess", Service::withAdminAccess, allBut(Kind.BUILT_IN)),
           option("controller", db -> db.controller(_ -> {}), NOT_STARTED, JOB),
           option("dependsOn", db -> db.dependsOn(Callers.process("other")), NOT_STARTED),
           option("port", db -> db.port(80), PORTLESS),

@@ -25,6 +25,7 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.internal.RightsHint;
 import dev.ordeal.harness.internal.Tracing;
 import dev.ordeal.harness.internal.diagnosis.Diagnostics;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
@@ -158,7 +159,8 @@ final class Driver {
         throw interrupt;
       } catch (Exception | AssertionError failure) {
         var cause = failure.getCause() == null ? "" : ", caused by " + failure.getCause();
-        throw new SetupFailure("the setup hook failed: " + failure + cause, failure);
+        var text = "the setup hook failed: " + failure + cause;
+        throw new SetupFailure(text + RightsHint.after(text), failure);
       }
     }
   }

@@ -169,7 +169,11 @@ final class LogWatch implements AutoCloseable {
       found.forEach((pattern, one) ->
           matches.add(
               new LogReport.Match(
-                  node.name(), pattern, one.line, Duration.ofNanos(now - one.time), one.count)));
+                  node.name(),
+                  Secrets.redact(pattern),
+                  one.line,
+                  Duration.ofNanos(now - one.time),
+                  one.count)));
       found.clear();
       return matches;
     }
