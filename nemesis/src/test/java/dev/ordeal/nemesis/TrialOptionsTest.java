@@ -121,7 +121,7 @@ class TrialOptionsTest {
   }
 
   @Test
-  void a_calm_plan_injects_nothing() {
+  void a_plan_without_faults_injects_nothing() {
     Run run = trial().faults(Plan.calm()).run();
 
     assertThat(run.experiments()).isEmpty();

@@ -53,7 +53,7 @@ class ServerAccessIT {
     return Clusters.open(Stack.of(server.startTimeout(Duration.ofMinutes(5))), folder);
   }
 
-  private static String asNobody(String... command) throws IOException {
+  private static String asOther(String... command) throws IOException {
     var words = new ArrayList<>(List.of("setpriv", "--reuid=65534", "--regid=65534"));
     words.addAll(List.of("--clear-groups", "--reset-env"));
     words.addAll(List.of(command));
@@ -65,17 +65,17 @@ class ServerAccessIT {
 
   private static Client psql(HostPort at, String user) {
     String url = "postgresql://%s@%s/postgres".formatted(user, at);
-    return sql -> asNobody("psql", "-XAtqw", url, "-c", sql);
+    return sql -> asOther("psql", "-XAtqw", url, "-c", sql);
   }
 
   private static Client mariadb(HostPort at) {
     return sql ->
-        asNobody(
+        asOther(
             "mariadb", "--no-defaults", "-Nuroot", "-h" + at.host(), "-P" + at.port(), "-e", sql);
   }
 
   private static Client redis(HostPort at) {
-    return command -> asNobody(("redis-cli -u redis://" + at + " " + command).split(" "));
+    return command -> asOther(("redis-cli -u redis://" + at + " " + command).split(" "));
   }
 
   private static HostPort first(Cluster cluster) {
@@ -91,7 +91,7 @@ class ServerAccessIT {
   }
 
   private void assertHidden(String secret) throws IOException {
-    assertThat(asNobody("grep", "-rlsF", "-e", secret, folder.toString())).isEmpty();
+    assertThat(asOther("grep", "-rlsF", "-e", secret, folder.toString())).isEmpty();
     assertThat(ProcessHandle.allProcesses().flatMap(each -> each.info().commandLine().stream()))
         .noneMatch(line -> line.contains(secret));
   }

@@ -105,8 +105,8 @@ class DeclarationsTest {
     return new Option(name, set, kinds);
   }
 
-  private static Set<Kind> allBut(Kind first, Kind second) {
-    return EnumSet.complementOf(EnumSet.of(first, second));
+  private static Set<Kind> allBut(Kind first, Kind... others) {
+    return EnumSet.complementOf(EnumSet.of(first, others));
   }
 
   private static Service inStack(Service db) {

@@ -201,11 +201,11 @@ final class StepGate implements Generator {
         && running.check().needsLoad()
         && !running.isComplete()) {
       Next operation = work.next(freeing(context.free().clients(), context));
-      boolean waitsInVain =
+      boolean isPointless =
           load.hasEnded()
               && !running.check().hasPassed()
               && context.free().size() == context.processes().size();
-      return waitsInVain ? giveUp(context) : advanced(operation, context, pending.wake());
+      return isPointless ? giveUp(context) : advanced(operation, context, pending.wake());
     }
     return next.withRest(any -> this);
   }
