@@ -128,7 +128,8 @@ final class ModelMistakes<S> {
           + completed.f()
           + " where it accepts a completed one: accept any result unless call.seen()";
     }
-    boolean needsResult = !(step(before, withOutput(completed, "another result")) instanceof To);
+    boolean needsResult =
+        !Objects.equals(step(before, completed), step(before, withOutput(completed, "other")));
     return !needsResult && step instanceof To<S> to && Objects.equals(to.state(), before)
         ? "ignores an indeterminate "
             + completed.f()
