@@ -57,7 +57,7 @@ class MessagesOfRunsTest {
   }
 
   @Test
-  void a_setup_hook_that_lacks_a_right_is_told_the_option(@TempDir Path store) {
+  void the_error_of_a_missing_right_names_the_option(@TempDir Path store) {
     Trial refused =
         trial(store)
             .setup(_ -> {
