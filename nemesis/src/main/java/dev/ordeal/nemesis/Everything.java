@@ -89,11 +89,6 @@ public record Everything(List<Fault> without, List<String> exempt) implements Na
     exempt = List.copyOf(exempt);
   }
 
-  /** Creates a plan that omits the given faults, and whose other faults may target any node. */
-  public Everything(List<Fault> without) {
-    this(without, List.of());
-  }
-
   @Override
   public Everything without(Fault fault) {
     return new Everything(NamedPlans.and(without, List.of(fault)), exempt);

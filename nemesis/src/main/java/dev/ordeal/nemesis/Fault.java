@@ -116,16 +116,6 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
   }
 
   /**
-   * Returns a fault that limits the bandwidth of links.
-   *
-   * @deprecated Use {@link #limitBandwidth}.
-   */
-  @Deprecated
-  public static Fault narrow(Shape shape, long bytesPerSecond) {
-    return limitBandwidth(shape, bytesPerSecond);
-  }
-
-  /**
    * Returns a fault that limits the bandwidth of the links that {@code shape} selects. In plan text
    * and in verdicts it is called {@code narrow}.
    *

@@ -103,7 +103,7 @@ public sealed interface Plan extends FaultPlan
    * </ul>
    */
   static Everything everything() {
-    return new Everything(List.of());
+    return new Everything(List.of(), List.of());
   }
 
   /**
@@ -131,7 +131,7 @@ public sealed interface Plan extends FaultPlan
    * @throws IllegalArgumentException if {@code election} is less than 1 ms
    */
   static Turnover turnover(Duration election) {
-    return new Turnover(election, List.of());
+    return new Turnover(election, List.of(), List.of());
   }
 
   /**
@@ -143,7 +143,7 @@ public sealed interface Plan extends FaultPlan
    * @throws IllegalArgumentException if {@code election} is less than 1 ms
    */
   static Shifts shifts(Duration election) {
-    return new Shifts(election, List.of());
+    return new Shifts(election, List.of(), List.of());
   }
 
   /**

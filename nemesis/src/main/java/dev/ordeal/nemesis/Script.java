@@ -6,7 +6,7 @@ import dev.ordeal.checkers.internal.events.Impact;
 import dev.ordeal.checkers.internal.events.RunEvent.FaultRequest;
 import dev.ordeal.checkers.internal.events.RunEvent.Phase;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.internal.injection.Parameters;
 import java.time.Duration;

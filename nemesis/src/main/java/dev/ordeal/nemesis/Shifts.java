@@ -41,11 +41,6 @@ public record Shifts(Duration election, List<Fault> without, List<String> exempt
     exempt = List.copyOf(exempt);
   }
 
-  /** Creates a plan that omits the given faults, and whose other faults may target any node. */
-  public Shifts(Duration election, List<Fault> without) {
-    this(election, without, List.of());
-  }
-
   @Override
   public Shifts without(Fault fault) {
     return new Shifts(election, NamedPlans.and(without, List.of(fault)), exempt);

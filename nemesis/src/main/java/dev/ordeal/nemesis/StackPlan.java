@@ -10,14 +10,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /**
  * A named plan that has been fitted to a stack of services. It prints as its source.
  *
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public record StackPlan(NamedPlan source, StackFaults derived)
     implements NamedPlan, StackFaults.Fitted {
   /** Checks the exclusions of the default plan, and returns its experiments if any applies. */

@@ -46,11 +46,6 @@ public record Turnover(Duration election, List<Fault> without, List<String> exem
     exempt = List.copyOf(exempt);
   }
 
-  /** Creates a plan that omits the given faults, and whose other faults may target any node. */
-  public Turnover(Duration election, List<Fault> without) {
-    this(election, without, List.of());
-  }
-
   @Override
   public Turnover without(Fault fault) {
     return new Turnover(election, NamedPlans.and(without, List.of(fault)), exempt);

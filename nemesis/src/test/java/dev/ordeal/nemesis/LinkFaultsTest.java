@@ -13,7 +13,7 @@ import dev.ordeal.harness.cluster.Network.Disturbance;
 import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.links.TcpProbes;
+import dev.ordeal.harness.internal.links.TcpProbes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

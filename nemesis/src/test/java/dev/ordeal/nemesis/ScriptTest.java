@@ -4,9 +4,9 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.PlanReader;
+import dev.ordeal.harness.internal.PlanReader;
 import dev.ordeal.harness.Run;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.io.IOException;
 import java.nio.file.Files;

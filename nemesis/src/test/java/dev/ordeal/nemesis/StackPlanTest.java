@@ -12,7 +12,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.CustomFault;
-import dev.ordeal.harness.cluster.CustomFaults;
+import dev.ordeal.harness.cluster.internal.capabilities.CustomFaults;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Roles;

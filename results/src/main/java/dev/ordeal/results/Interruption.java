@@ -3,7 +3,7 @@ package dev.ordeal.results;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.JudgedPart;
+import dev.ordeal.results.run.internal.JudgedPart;
 import dev.ordeal.results.run.Outcome;
 import java.util.List;
 import java.util.Optional;
@@ -23,12 +23,6 @@ final class Interruption {
   private static final String LOST =
       BEGIN + "a machine was lost during the run. Run the trial again.";
 
-  /**
-   * A finding of format 9 that has the cause of an interruption, although the history is complete.
-   * The text is part of that format.
-   */
-  private static final String ENDED_AT_CHECK = "The trial ended at a check between two faults.";
-
   private Interruption() {}
 
   static Optional<String> of(Optional<Conclusion> conclusion, Optional<RecordedFacts> facts) {
@@ -43,10 +37,7 @@ final class Interruption {
     Stream<Gap> findings =
         end.verdict().stream()
             .flatMap(verdict -> verdict.evidence().causes().stream())
-            .filter(gap ->
-                facts.isPresent()
-                    ? gap.text().startsWith(BEGIN)
-                    : !gap.text().equals(ENDED_AT_CHECK));
+            .filter(gap -> facts.isEmpty() || gap.text().startsWith(BEGIN));
     return Stream.concat(facts.flatMap(RecordedFacts::interruption).stream(), findings)
         .filter(gap -> gap.cause() == Gap.Cause.INTERRUPTED)
         .map(Gap::text)

@@ -1,6 +1,6 @@
 package dev.ordeal.results;
 
-import dev.ordeal.history.JsonLineEncoder;
+import dev.ordeal.history.internal.JsonLineEncoder;
 import dev.ordeal.history.Op;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -49,7 +49,8 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-  static Journal appendTo(Path file) throws IOException {
+/** @hidden */
+  public static Journal appendTo(Path file) throws IOException {
     return new Journal(file, new FileOutputStream(file.toFile(), true));
   }
 

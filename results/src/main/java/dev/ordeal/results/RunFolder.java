@@ -1,18 +1,20 @@
 package dev.ordeal.results;
 
 import dev.ordeal.history.History;
-import dev.ordeal.results.report.ReportPage;
+import dev.ordeal.results.internal.store.AtomicFiles;
+import dev.ordeal.results.internal.store.RunFiles;
+import dev.ordeal.results.internal.store.StoredExperiments;
+import dev.ordeal.results.report.internal.ReportPage;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.RunInfo;
-import dev.ordeal.results.run.RunJson;
+import dev.ordeal.results.run.internal.RunJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +22,6 @@ import org.jspecify.annotations.Nullable;
  * then the history, and finally the verdict.
  */
 public final class RunFolder {
-  static final String INFO = "run.json";
-  static final String HISTORY = "history.jsonl";
-  static final String VERDICT = "verdict.json";
-  static final String VERDICT_TEXT = "verdict.txt";
-  static final String DATA = "data";
-  static final String ROOM = ".room";
 
   /** Disk space reserved for the verdict, which takes about 10 kB each as JSON and as text. */
   private static final int ROOM_BYTES = 64 << 10;
@@ -35,7 +31,8 @@ public final class RunFolder {
   private final boolean writesReport;
   private volatile @Nullable RunInfo described;
 
-  RunFolder(Path directory, boolean writesReport) {
+/** @hidden */
+  public RunFolder(Path directory, boolean writesReport) {
     this.directory = directory;
     this.writesReport = writesReport;
   }
@@ -54,12 +51,12 @@ public final class RunFolder {
    * Returns the directory for the nodes' durable data. The backend deletes it when the run ends.
    */
   public Path data() {
-    return directory.resolve(DATA);
+    return directory.resolve(RunFiles.DATA);
   }
 
   /** Returns the node data directory within a run directory. It exists only while the nodes run. */
   public static Path dataOf(Path run) {
-    return run.resolve(DATA);
+    return run.resolve(RunFiles.DATA);
   }
 
   /**
@@ -68,7 +65,7 @@ public final class RunFolder {
    */
   public void describe(RunInfo info) {
     described = info;
-    AtomicFiles.write(directory.resolve(INFO), RunJson.print(info));
+    AtomicFiles.write(directory.resolve(RunFiles.INFO), RunJson.print(info));
   }
 
   /**
@@ -79,22 +76,25 @@ public final class RunFolder {
    */
   public Journal journal() {
     reserveRoom();
-    return Journal.create(directory.resolve(HISTORY));
+    return Journal.create(directory.resolve(RunFiles.HISTORY));
   }
 
-  void reserveRoom() {
+/** @hidden */
+  public void reserveRoom() {
     try {
-      Files.write(directory.resolve(ROOM), new byte[ROOM_BYTES]);
+      Files.write(directory.resolve(RunFiles.ROOM), new byte[ROOM_BYTES]);
     } catch (IOException none) {
       // The journal will soon fail too, and reports the error.
     }
   }
 
-  RunInfo info() {
+/** @hidden */
+  public RunInfo info() {
     return Objects.requireNonNull(described, "the run has not been described");
   }
 
-  boolean writesReport() {
+/** @hidden */
+  public boolean writesReport() {
     return writesReport;
   }
 
@@ -124,7 +124,6 @@ public final class RunFolder {
    * Writes {@code verdict.txt} and the reports of a run that will not finish, from what is stored
    * so far. Returns that text, unless the files cannot be read or written.
    */
-  @API(status = API.Status.INTERNAL)
   public Optional<String> interrupted() {
     try {
       StoredRun run = StoredRun.open(directory);
@@ -137,7 +136,7 @@ public final class RunFolder {
       }
       // The text names the report only if that exists.
       String text = run.text();
-      AtomicFiles.write(directory.resolve(VERDICT_TEXT), text);
+      AtomicFiles.write(directory.resolve(RunFiles.VERDICT_TEXT), text);
       return Optional.of(text);
     } catch (UncheckedIOException | CorruptRunException | NoSuchRunException lost) {
       System.getLogger(RunFolder.class.getName())

@@ -1,7 +1,11 @@
 package dev.ordeal.results;
 
 import dev.ordeal.results.internal.environment.Setting;
-import dev.ordeal.results.run.BoundedFiles;
+import dev.ordeal.results.internal.store.AtomicFiles;
+import dev.ordeal.results.internal.store.FolderNames;
+import dev.ordeal.results.internal.store.RunFiles;
+import dev.ordeal.results.internal.store.RunMerge;
+import dev.ordeal.results.run.internal.BoundedFiles;
 import dev.ordeal.results.run.RunSummary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +81,7 @@ public final class RunStore {
       Files.createDirectories(root);
       makeUnlessThere(trialFolder);
       Path folder = createFresh(trialFolder, started);
-      Files.createDirectory(folder.resolve(RunFolder.DATA));
+      Files.createDirectory(folder.resolve(RunFiles.DATA));
       pointAtLatest(folder);
       return new RunFolder(folder, writesReports);
     } catch (IOException e) {
@@ -103,7 +107,8 @@ public final class RunStore {
     }
   }
 
-  static Path createFresh(Path trialFolder, Instant started) throws IOException {
+/** @hidden */
+  public static Path createFresh(Path trialFolder, Instant started) throws IOException {
     for (Instant at = started; ; at = at.plusMillis(1)) {
       try {
         return Files.createDirectory(trialFolder.resolve(FolderNames.time(at)));
@@ -159,8 +164,11 @@ public final class RunStore {
     return (int) entries.stream().filter(RunMerge.Entry::isCopied).count();
   }
 
-  /** Points every {@code latest} link at the newest run. */
-  void pointAtLatest() {
+  /** Points every {@code latest} link at the newest run. 
+ *
+ * @hidden
+ */
+  public void pointAtLatest() {
     var newest = new LinkedHashMap<Path, Path>();
     for (Path run : runs()) {
       newest.remove(run.getParent());
@@ -171,8 +179,11 @@ public final class RunStore {
 
   /**
    * Returns the directory with the given name for the runs of a trial, and creates it if needed.
-   */
-  Path trialFolder(String name) throws IOException {
+   
+ *
+ * @hidden
+ */
+  public Path trialFolder(String name) throws IOException {
     Path trialFolder = root.resolve(name);
     Files.createDirectories(root);
     makeUnlessThere(trialFolder);
@@ -245,8 +256,11 @@ public final class RunStore {
         : Optional.empty();
   }
 
-  /** Resolves the {@code latest} link or text file, if it points at a run below this directory. */
-  static Optional<Path> latest(Path above, int levels) {
+  /** Resolves the {@code latest} link or text file, if it points at a run below this directory. 
+ *
+ * @hidden
+ */
+  public static Optional<Path> latest(Path above, int levels) {
     Path link = above.resolve(FolderNames.LATEST);
     try {
       Path target =
@@ -288,6 +302,6 @@ public final class RunStore {
   }
 
   private static String quote(String run) {
-    return dev.ordeal.results.report.ValueText.escape("\"" + run + "\"", 200);
+    return dev.ordeal.results.report.internal.ValueText.escape("\"" + run + "\"", 200);
   }
 }

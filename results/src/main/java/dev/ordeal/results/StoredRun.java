@@ -7,17 +7,21 @@ import dev.ordeal.history.JsonLines.Reading;
 import dev.ordeal.history.JsonLines.TornLine;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.results.internal.contents.SessionFolders;
-import dev.ordeal.results.report.ExperimentText;
-import dev.ordeal.results.report.IncompleteText;
+import dev.ordeal.results.internal.store.AtomicFiles;
+import dev.ordeal.results.internal.store.RunFiles;
+import dev.ordeal.results.internal.store.StoredExperiments;
+import dev.ordeal.results.internal.store.StoredFacts;
+import dev.ordeal.results.report.internal.ExperimentText;
+import dev.ordeal.results.report.internal.IncompleteText;
 import dev.ordeal.results.report.PagePart;
-import dev.ordeal.results.report.ReportPage;
-import dev.ordeal.results.report.VerdictText;
+import dev.ordeal.results.report.internal.ReportPage;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.NodeWork;
 import dev.ordeal.results.run.Phase;
 import dev.ordeal.results.run.RunInfo;
-import dev.ordeal.results.run.RunJson;
+import dev.ordeal.results.run.internal.RunJson;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -57,17 +61,17 @@ public final class StoredRun {
       throw new NoSuchRunException(
           directory
               + " is not a run directory: it has no "
-              + RunFolder.INFO
+              + RunFiles.INFO
               + " and no "
-              + RunFolder.HISTORY);
+              + RunFiles.HISTORY);
     }
     return new StoredRun(directory);
   }
 
   /** Returns whether a directory contains {@code run.json} or {@code history.jsonl}. */
   public static boolean isRun(Path directory) {
-    return Files.isRegularFile(directory.resolve(RunFolder.INFO))
-        || Files.isRegularFile(directory.resolve(RunFolder.HISTORY));
+    return Files.isRegularFile(directory.resolve(RunFiles.INFO))
+        || Files.isRegularFile(directory.resolve(RunFiles.HISTORY));
   }
 
   /** Returns the run directory. */
@@ -81,7 +85,7 @@ public final class StoredRun {
    * @throws CorruptRunException if run.json cannot be read
    */
   public RunInfo info() {
-    return RunJson.readInfo(directory.resolve(RunFolder.INFO));
+    return RunJson.readInfo(directory.resolve(RunFiles.INFO));
   }
 
   /**
@@ -101,7 +105,7 @@ public final class StoredRun {
    * @throws CorruptRunException if history.jsonl cannot be read
    */
   public Reading reading() {
-    Path file = directory.resolve(RunFolder.HISTORY);
+    Path file = directory.resolve(RunFiles.HISTORY);
     if (!Files.exists(file)) {
       return experiments()
           .flatMap(all -> all.session(all.judge().leadingSession()))
@@ -124,7 +128,7 @@ public final class StoredRun {
    * @throws CorruptRunException if verdict.json cannot be read
    */
   public Optional<Conclusion> conclusion() {
-    Path file = directory.resolve(RunFolder.VERDICT);
+    Path file = directory.resolve(RunFiles.VERDICT);
     return Files.exists(file) ? Optional.of(RunJson.readConclusion(file)) : Optional.empty();
   }
 
@@ -159,7 +163,7 @@ public final class StoredRun {
   }
 
   private Optional<String> missing(Conclusion end) {
-    return JournalRemains.problem(directory.resolve(RunFolder.HISTORY), end);
+    return JournalRemains.problem(directory.resolve(RunFiles.HISTORY), end);
   }
 
   /**
@@ -207,10 +211,10 @@ public final class StoredRun {
       return all.get().conclude(all.get().judge(), reached, writesReport);
     }
     Conclusion conclusion = reached.with(work());
-    AtomicFiles.write(directory.resolve(RunFolder.VERDICT), RunJson.print(conclusion));
+    AtomicFiles.write(directory.resolve(RunFiles.VERDICT), RunJson.print(conclusion));
     RunInfo info = info();
     String text = VerdictText.render(info, history, conclusion, directory);
-    AtomicFiles.write(directory.resolve(RunFolder.VERDICT_TEXT), text);
+    AtomicFiles.write(directory.resolve(RunFiles.VERDICT_TEXT), text);
     if (writesReport) {
       draw(() ->
           AtomicFiles.write(
@@ -220,8 +224,11 @@ public final class StoredRun {
     return text;
   }
 
-  /** Writes the HTML report. It comes last, so that a failure here cannot lose the verdict. */
-  void draw(Runnable write) {
+  /** Writes the HTML report. It comes last, so that a failure here cannot lose the verdict. 
+ *
+ * @hidden
+ */
+  public void draw(Runnable write) {
     try {
       write.run();
     } catch (RuntimeException | VirtualMachineError | LinkageError undrawn) {
@@ -234,7 +241,7 @@ public final class StoredRun {
 
   private void giveUpRoom() {
     try {
-      Files.deleteIfExists(directory.resolve(RunFolder.ROOM));
+      Files.deleteIfExists(directory.resolve(RunFiles.ROOM));
     } catch (IOException e) {
       throw new UncheckedIOException(
           "cannot delete the file that reserves disk space for the verdict", e);
@@ -362,7 +369,7 @@ public final class StoredRun {
   }
 
   private String text(Reading reading, Optional<Conclusion> conclusion) {
-    Path file = directory.resolve(RunFolder.HISTORY);
+    Path file = directory.resolve(RunFiles.HISTORY);
     return conclusion
         .map(end ->
             JournalRemains.problem(file, end, () -> JournalRemains.lines(reading.history()))

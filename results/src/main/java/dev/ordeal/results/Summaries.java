@@ -5,6 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.Outcome;

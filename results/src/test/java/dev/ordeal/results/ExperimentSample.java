@@ -19,6 +19,8 @@ import dev.ordeal.checkers.internal.judge.ExperimentJudge;
 import dev.ordeal.checkers.internal.names.NamePattern;
 import dev.ordeal.history.History;
 import dev.ordeal.results.internal.contents.SessionFolders;
+import dev.ordeal.results.internal.store.ExperimentFolder;
+import dev.ordeal.results.internal.store.StoredFacts;
 import dev.ordeal.results.run.RunInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;

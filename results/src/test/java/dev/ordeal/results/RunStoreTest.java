@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Recovery;
-import dev.ordeal.checkers.RecoveryOf;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
-import dev.ordeal.results.run.RunJson;
+import dev.ordeal.results.run.internal.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static dev.ordeal.systems.Library.Compiled.CLASSES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.systems.Library.Source;
 import java.util.regex.Pattern;

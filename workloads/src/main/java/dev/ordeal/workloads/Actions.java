@@ -12,7 +12,7 @@ import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.HttpCall;
 import dev.ordeal.harness.client.http.HttpSession;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.workloads.Effect.Named;
 import dev.ordeal.workloads.internal.actions.ActionConnector;
 import dev.ordeal.workloads.internal.actions.ActionKind;

@@ -1,6 +1,6 @@
 package dev.ordeal.workloads;
 
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.ordeal.workloads;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Handlers;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.List;

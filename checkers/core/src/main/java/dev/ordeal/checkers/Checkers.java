@@ -2,12 +2,12 @@ package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.registry.CheckerRegistry;
-import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
-import dev.ordeal.checkers.vocabulary.VocabularySignatures;
+import dev.ordeal.checkers.vocabulary.internal.VocabularySignatures;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.ImportOptions;
-import dev.ordeal.history.formats.Mapping;
+import dev.ordeal.history.formats.internal.Mapping;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collections;

@@ -1,6 +1,7 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.custom.Composite;
 import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.internal.custom.Frames;

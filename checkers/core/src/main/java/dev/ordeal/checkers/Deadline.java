@@ -1,5 +1,6 @@
 package dev.ordeal.checkers;
 
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;

@@ -61,43 +61,10 @@ public record Evidence(
     obligations = List.copyOf(obligations);
   }
 
-  /** Creates evidence without obligations. */
-  public Evidence(
-      Map<String, Tally> operations,
-      Map<String, FaultTally> faults,
-      List<String> gaps,
-      List<String> notes,
-      List<Gap> causes,
-      Map<String, NoteKind> noteKinds) {
-    this(operations, faults, gaps, notes, causes, noteKinds, List.of());
-  }
-
-  /** Creates the evidence for a verdict, with all notes in the default category. */
-  public Evidence(
-      Map<String, Tally> operations,
-      Map<String, FaultTally> faults,
-      List<String> gaps,
-      List<String> notes,
-      List<Gap> causes) {
-    this(operations, faults, gaps, notes, causes, Map.of());
-  }
-
-  /**
-   * Creates the evidence for a verdict. Its gaps are given only as sentences, without
-   * machine-readable causes.
-   */
-  public Evidence(
-      Map<String, Tally> operations,
-      Map<String, FaultTally> faults,
-      List<String> gaps,
-      List<String> notes) {
-    this(operations, faults, gaps, notes, List.of());
-  }
-
   /** Creates evidence without notes. */
   public Evidence(
       Map<String, Tally> operations, Map<String, FaultTally> faults, List<String> gaps) {
-    this(operations, faults, gaps, List.of());
+    this(operations, faults, gaps, List.of(), List.of(), Map.of(), List.of());
   }
 
   /** Returns empty evidence. */
@@ -107,14 +74,14 @@ public record Evidence(
 
   /** Returns evidence that consists of one note, which should be a full sentence. */
   public static Evidence noting(String note) {
-    return new Evidence(Map.of(), Map.of(), List.of(), List.of(note));
+    return new Evidence(Map.of(), Map.of(), List.of(), List.of(note), List.of(), Map.of(), List.of());
   }
 
   /** Returns evidence that contains only the given notes, all in the category {@code kind}. */
   public static Evidence noting(NoteKind kind, List<String> notes) {
     var kinds = new LinkedHashMap<String, NoteKind>();
     notes.forEach(note -> kinds.put(note, kind));
-    return new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), kinds);
+    return new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), kinds, List.of());
   }
 
   /** Returns the category of the given note, which is one of the remarks in this evidence. */
@@ -128,7 +95,7 @@ public record Evidence(
 
   /** Returns evidence that consists of these gaps. */
   public static Evidence missing(List<Gap> gaps) {
-    return new Evidence(Map.of(), Map.of(), gaps.stream().map(Gap::text).toList(), List.of(), gaps);
+    return new Evidence(Map.of(), Map.of(), gaps.stream().map(Gap::text).toList(), List.of(), gaps, Map.of(), List.of());
   }
 
   /** Returns evidence that consists of one gap. */
@@ -143,7 +110,7 @@ public record Evidence(
 
   /** Returns a copy of this evidence without its gaps and obligations. */
   public Evidence withoutGaps() {
-    return new Evidence(operations, faults, List.of(), notes, List.of(), noteKinds);
+    return new Evidence(operations, faults, List.of(), notes, List.of(), noteKinds, List.of());
   }
 
   /**
@@ -191,14 +158,6 @@ public record Evidence(
     /** Creates a tally with a copy of the list. */
     public FaultTally {
       unprobed = List.copyOf(unprobed);
-    }
-
-    /**
-     * Creates the counts for a kind of fault whose effect was checked by probes, so {@code
-     * unprobed} is empty.
-     */
-    public FaultTally(int applied, int bit, int healed, int inFlight) {
-      this(applied, bit, healed, inFlight, List.of());
     }
   }
 

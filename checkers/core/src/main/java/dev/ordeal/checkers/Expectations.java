@@ -24,7 +24,7 @@ import java.util.Set;
  */
 public record Expectations(
     Map<String, List<Phase>> phases, Set<String> exempt, Optional<Lease> lease) {
-  private static final Expectations STANDARD = new Expectations(Map.of(), Set.of());
+  private static final Expectations STANDARD = new Expectations(Map.of(), Set.of(), Optional.empty());
 
   /**
    * Creates expectations with copies of the given collections. Their iteration order is preserved.
@@ -34,14 +34,6 @@ public record Expectations(
     phases.forEach((f, all) -> copy.put(f, List.copyOf(all)));
     phases = Collections.unmodifiableMap(copy);
     exempt = Collections.unmodifiableSet(new LinkedHashSet<>(exempt));
-  }
-
-  /**
-   * Creates the expectations for a workload whose clients do not hold a lease, such as an expiring
-   * lock.
-   */
-  public Expectations(Map<String, List<Phase>> phases, Set<String> exempt) {
-    this(phases, exempt, Optional.empty());
   }
 
   /**

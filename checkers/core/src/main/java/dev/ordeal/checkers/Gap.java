@@ -124,13 +124,6 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
         "keep the two faults from overlapping: use Mix.of(...).or(...), a.then(b) or longer"
             + " periods; a crash lasts until its node is ready again"),
     /**
-     * A gap without a code.
-     *
-     * @deprecated Ordeal no longer reports it, and treats it as {@link #CHECKER_REQUIREMENT}.
-     */
-    @Deprecated
-    OTHER(Category.UNEXERCISED, Kind.CHECK, ""),
-    /**
      * The checker cannot interpret the history. For example, an operation has an unknown name, or a
      * result has the wrong format.
      *
@@ -553,13 +546,5 @@ public record Gap(Cause cause, String function, Phase.Part part, String text, St
    */
   public boolean isOfRecovery() {
     return category() == Category.NOT_RECOVERED || cause == Cause.NODE_NOT_REACHED;
-  }
-
-  /**
-   * Classifies an evidence gap from its message text. This is needed for older stored runs, which
-   * recorded only the text of each gap and not its cause.
-   */
-  public static Optional<Gap> ofStored(String text) {
-    return StoredGaps.parse(text);
   }
 }

@@ -41,21 +41,6 @@ public record Phase(Part part, String kind) {
      * Gap.Cause#NOT_INVOKED} instead.
      */
     public static final String UNTRIED = ": nobody tried.";
-
-    /**
-     * Returns the period of the run that an evidence gap refers to, if any, by matching the gap's
-     * stored message text.
-     *
-     * @deprecated use {@link Evidence#causes}, which does not depend on the wording
-     */
-    @Deprecated
-    public static Optional<Part> of(String gap) {
-      return Gap.ofStored(gap)
-          .filter(one ->
-              one.cause() == Gap.Cause.NOT_INVOKED
-                  || (one.cause() == Gap.Cause.NO_SUCCESS && one.part() != ANYTIME))
-          .map(Gap::part);
-    }
   }
 
   /** The whole run. */

@@ -1,10 +1,11 @@
 package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.vocabulary.Misunderstanding;
 import dev.ordeal.checkers.vocabulary.Reading;
-import dev.ordeal.checkers.vocabulary.Rejections;
+import dev.ordeal.checkers.vocabulary.internal.Rejections;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

@@ -60,19 +60,8 @@ public record Recovery(
     nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
   }
 
-  /** Creates recovery metrics for the cluster as a whole, without per-node metrics. */
-  public Recovery(
-      Load calm,
-      Load storm,
-      OptionalDouble calmThroughput,
-      Duration window,
-      Optional<Outage> longest,
-      List<Healed> faults,
-      Map<String, OfKind> kinds) {
-    this(calm, storm, calmThroughput, window, longest, faults, kinds, Map.of());
-  }
-
-  Recovery withNodes(Map<String, OfNode> measured) {
+/** @hidden */
+  public Recovery withNodes(Map<String, OfNode> measured) {
     return new Recovery(calm, storm, calmThroughput, window, longest, faults, kinds, measured);
   }
 
@@ -227,8 +216,11 @@ public record Recovery(
         : OptionalDouble.of(underFaults.getAsDouble() / inBaseline.getAsDouble());
   }
 
-  /** Returns a copy of the verdict with these metrics in its statistics, as plain data. */
-  Verdict addedTo(Verdict verdict) {
+  /** Returns a copy of the verdict with these metrics in its statistics, as plain data. 
+ *
+ * @hidden
+ */
+  public Verdict addedTo(Verdict verdict) {
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     stats.put(STAT, RecoveryData.plain(this));
     return verdict.withStats(stats);

@@ -1,7 +1,7 @@
 package dev.ordeal.bench;
 
-import dev.ordeal.checkers.EvidenceOf;
-import dev.ordeal.checkers.RecoveryOf;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.Map;

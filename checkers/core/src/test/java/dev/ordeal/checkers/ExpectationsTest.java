@@ -8,6 +8,7 @@ import static dev.ordeal.checkers.Phase.during;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.History;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package dev.ordeal.checkers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.List;

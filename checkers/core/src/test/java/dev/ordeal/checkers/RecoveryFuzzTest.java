@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Recovery.Comeback;
 import dev.ordeal.checkers.Recovery.Healed;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;

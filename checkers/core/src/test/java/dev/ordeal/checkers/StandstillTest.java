@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Evidence.FaultTally;
 import dev.ordeal.checkers.Evidence.Span;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.List;
@@ -153,7 +154,7 @@ class StandstillTest {
     assertThat(recorded(FAULT_FREE, unprobed, REFUSED, RESTART, SERVED).faults())
         .isEqualTo(Map.of("kill", new FaultTally(1, 0, 1, 1, List.of(span))));
     assertThat(recorded(FAULT_FREE, KILL, REFUSED, RESTART, SERVED).faults())
-        .isEqualTo(Map.of("kill", new FaultTally(1, 1, 1, 1)));
+        .isEqualTo(Map.of("kill", new FaultTally(1, 1, 1, 1, List.of())));
   }
 
   @Test

@@ -1,6 +1,9 @@
 package dev.ordeal.history;
 
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.Arena;
+import dev.ordeal.history.internal.ArenaWriter;
+import dev.ordeal.history.internal.Notation;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Iterator;

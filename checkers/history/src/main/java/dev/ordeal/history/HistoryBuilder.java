@@ -1,6 +1,10 @@
 package dev.ordeal.history;
 
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.ArenaWriter;
+import dev.ordeal.history.internal.Delta;
+import dev.ordeal.history.internal.LongResults;
+import dev.ordeal.history.internal.Notation;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -27,7 +31,8 @@ public final class HistoryBuilder {
   private int[] partners;
   private int[] values;
 
-  HistoryBuilder(ArenaWriter arena, int capacity) {
+/** @hidden */
+  public HistoryBuilder(ArenaWriter arena, int capacity) {
     this.arena = arena;
     times = new long[capacity];
     processes = new int[capacity];
@@ -92,8 +97,11 @@ public final class HistoryBuilder {
     return results.apply(f, delta);
   }
 
-  /** Appends an op whose value and error are in the arena already, at the given position. */
-  void add(long time, int process, Type type, @Nullable FailureCause given, String f, int at) {
+  /** Appends an op whose value and error are in the arena already, at the given position. 
+ *
+ * @hidden
+ */
+  public void add(long time, int process, Type type, @Nullable FailureCause given, String f, int at) {
     int pending = process < 0 ? OpenInvocations.RETIRED : open.get(process);
     int function = arena.number(f);
     boolean isPaired =
@@ -223,8 +231,11 @@ public final class HistoryBuilder {
         arena.finish());
   }
 
-  /** Returns the history, if possible without a copy. No op may be added afterwards. */
-  History finish() {
+  /** Returns the history, if possible without a copy. No op may be added afterwards. 
+ *
+ * @hidden
+ */
+  public History finish() {
     return size == times.length
         ? new History(
             times, processes, types, causes, fs, partners, values, ofNemesis, arena.finish())

@@ -1,6 +1,8 @@
 package dev.ordeal.history;
 
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.JsonLineEncoder;
+import dev.ordeal.history.internal.StrictJson;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

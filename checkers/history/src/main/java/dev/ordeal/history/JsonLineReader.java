@@ -3,6 +3,8 @@ package dev.ordeal.history;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.JsonLines.Reading;
 import dev.ordeal.history.JsonLines.TornLine;
+import dev.ordeal.history.internal.Delta;
+import dev.ordeal.history.internal.StrictJson;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

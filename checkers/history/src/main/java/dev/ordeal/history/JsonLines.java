@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.internal.JsonLineEncoder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.internal.Notation;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.internal.Arena;
+
 /**
  * Computes a 64-bit fingerprint of the structure of a value that is stored in an {@link Arena}; see
  * {@link History#outline}.

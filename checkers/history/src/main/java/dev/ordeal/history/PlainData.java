@@ -1,5 +1,7 @@
 package dev.ordeal.history;
 
+import dev.ordeal.history.internal.ChunkedList;
+import dev.ordeal.history.internal.LongList;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Collection;
@@ -96,8 +98,11 @@ public final class PlainData {
     return list(plain);
   }
 
-  /** Wraps an array of plain items without copying it. The caller must not change it afterwards. */
-  static List<@Nullable Object> list(@Nullable Object[] plainItems) {
+  /** Wraps an array of plain items without copying it. The caller must not change it afterwards. 
+ *
+ * @hidden
+ */
+  public static List<@Nullable Object> list(@Nullable Object[] plainItems) {
     int deepest = 0;
     for (Object item : plainItems) {
       deepest = Math.max(deepest, depth(item));
@@ -122,12 +127,16 @@ public final class PlainData {
     return matches ? Optional.of(list.subList(beginning.size(), list.size())) : Optional.empty();
   }
 
-  /** Wraps a map of plain values without copying it. The caller must not change it afterwards. */
-  static Map<String, @Nullable Object> map(Map<String, @Nullable Object> plainEntries) {
+  /** Wraps a map of plain values without copying it. The caller must not change it afterwards. 
+ *
+ * @hidden
+ */
+  public static Map<String, @Nullable Object> map(Map<String, @Nullable Object> plainEntries) {
     return new PlainMap(plainEntries, depthAbove(plainEntries.values()));
   }
 
-  static int depthAbove(Collection<@Nullable Object> items) {
+/** @hidden */
+  public static int depthAbove(Collection<@Nullable Object> items) {
     int deepest = 0;
     for (Object item : items) {
       deepest = Math.max(deepest, depth(item));
@@ -135,7 +144,8 @@ public final class PlainData {
     return checked(deepest) + 1;
   }
 
-  static int depth(@Nullable Object item) {
+/** @hidden */
+  public static int depth(@Nullable Object item) {
     // A failing test for an interface is slow, so the common scalars are excluded first.
     boolean isScalar = item instanceof Long || item instanceof String;
     return !isScalar && item instanceof Plain plain ? plain.depth() : 0;
@@ -166,8 +176,11 @@ public final class PlainData {
     int depth();
   }
 
-  /** A plain list that decodes its items on access. */
-  abstract static class View extends java.util.AbstractList<@Nullable Object>
+  /** A plain list that decodes its items on access. 
+ *
+ * @hidden
+ */
+  public abstract static class View extends java.util.AbstractList<@Nullable Object>
       implements Plain, java.util.RandomAccess {
     @Override
     public int depth() {

@@ -1,7 +1,7 @@
 package dev.ordeal.bench;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.JsonLineEncoder;
+import dev.ordeal.history.internal.JsonLineEncoder;
 import dev.ordeal.history.JsonLines;
 import dev.ordeal.history.Op;
 import java.io.ByteArrayInputStream;

@@ -1,10 +1,10 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.checkers.AvailabilityOf;
+import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -213,34 +213,7 @@ public final class Run {
    * @throws AssertionError if the run has no anomaly with any of these names
    */
   public Run assertAnomaly(Set<String> anomalies) {
-    return assertFound(ExpectedAnomalies.exactly(anomalies));
-  }
-
-  /**
-   * Asserts that the checker found an anomaly that has this name or alias.
-   *
-   * @throws AssertionError if the run has no such anomaly
-   * @deprecated Use {@link #assertAnomaly(String)}, which matches exactly. An alias such as {@code
-   *     stale-read} matches several different anomalies.
-   */
-  @Deprecated
-  public Run assertConvicted(String anomaly) {
-    return assertConvicted(Set.of(anomaly));
-  }
-
-  /**
-   * Asserts that the checker found an anomaly that has one of these names or aliases.
-   *
-   * @throws IllegalArgumentException if the set is empty
-   * @throws AssertionError if the run has no such anomaly
-   * @deprecated Use {@link #assertAnomaly(Set)}, which matches exactly.
-   */
-  @Deprecated
-  public Run assertConvicted(Set<String> anomalies) {
-    return assertFound(ExpectedAnomalies.orAliases(anomalies));
-  }
-
-  private Run assertFound(ExpectedAnomalies expected) {
+    var expected = new ExpectedAnomalies(anomalies);
     assertions.any = true;
     if (!expected.areMetBy(this)) {
       List<String> names = ExpectedAnomalies.foundIn(this);

@@ -3,7 +3,6 @@ package dev.ordeal.harness;
 import dev.ordeal.harness.client.Client;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * A connector whose clients share state that must be new for each run, such as a database table. A
@@ -17,7 +16,6 @@ public interface RunConnector extends Client.Connector {
   /**
    * Returns the lower-case words of the SQL queries of this run's observers, if it has observers.
    */
-  @API(status = API.Status.INTERNAL)
   default Optional<Set<String>> queriedWords() {
     return Optional.empty();
   }
@@ -31,11 +29,9 @@ public interface RunConnector extends Client.Connector {
   }
 
   /** Notifies the connector of one run that a fault begins or ends. */
-  @API(status = API.Status.INTERNAL)
   default void onFault() {}
 
   /** Returns whether a limit may have cut off an observer's latest result in this run. */
-  @API(status = API.Status.INTERNAL)
   default boolean mayBeCutOff(String observer) {
     return false;
   }

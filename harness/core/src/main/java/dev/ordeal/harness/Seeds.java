@@ -91,26 +91,6 @@ public final class Seeds {
   }
 
   /**
-   * Returns the seeds that the system properties specify.
-   *
-   * @deprecated Use {@link #configured()}.
-   */
-  @Deprecated
-  public static Seeds asked() {
-    return configured();
-  }
-
-  /**
-   * Returns the seeds that the system properties specify, or else the seeds 1 to {@code standard}.
-   *
-   * @deprecated Use {@link #configured(int)}.
-   */
-  @Deprecated
-  public static Seeds asked(int standard) {
-    return configured(standard);
-  }
-
-  /**
    * Returns one shard, which may be empty: {@code 3/8} is the third seed, the eleventh, and so on.
    */
   Seeds shard(String text) {
@@ -264,50 +244,7 @@ public final class Seeds {
    *     other runs and shows the first of their verdicts
    */
   public void assertAnomaly(Trial trial, Set<String> anomalies, double share) {
-    assertFound(trial, ExpectedAnomalies.exactly(anomalies), share);
-  }
-
-  /**
-   * Asserts that the trial is valid with every seed.
-   *
-   * @deprecated Use {@link #assertValid}.
-   */
-  @Deprecated
-  public void acquit(Trial trial) {
-    assertValid(trial);
-  }
-
-  /**
-   * Asserts that every run has an anomaly with this name or alias.
-   *
-   * @deprecated Use {@link #assertAnomaly(Trial, String)}, which matches exactly.
-   */
-  @Deprecated
-  public void convict(Trial trial, String anomaly) {
-    convict(trial, anomaly, 1);
-  }
-
-  /**
-   * Asserts that a share of the runs has an anomaly with this name or alias.
-   *
-   * @deprecated Use {@link #assertAnomaly(Trial, String, double)}, which matches exactly.
-   */
-  @Deprecated
-  public void convict(Trial trial, String anomaly, double share) {
-    convict(trial, Set.of(anomaly), share);
-  }
-
-  /**
-   * Asserts that a share of the runs has an anomaly with one of these names or aliases.
-   *
-   * @deprecated Use {@link #assertAnomaly(Trial, Set, double)}, which matches exactly.
-   */
-  @Deprecated
-  public void convict(Trial trial, Set<String> anomalies, double share) {
-    assertFound(trial, ExpectedAnomalies.orAliases(anomalies), share);
-  }
-
-  private void assertFound(Trial trial, ExpectedAnomalies expected, double share) {
+    var expected = new ExpectedAnomalies(anomalies);
     int tolerated = toleratedMisses(share);
     new SeedSweep(
             trial,

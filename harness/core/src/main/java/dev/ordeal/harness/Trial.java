@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Load;
+import dev.ordeal.harness.internal.PlanReader;
 import dev.ordeal.harness.internal.run.ListRun;
 import dev.ordeal.harness.internal.run.TrialRecheck;
 import dev.ordeal.harness.internal.run.configure.ConfiguredWaivers;
@@ -534,16 +535,6 @@ public final class Trial {
    */
   public Trial stepTimeout(Duration timeout) {
     return with(trial -> trial.stepTimeout = timeout);
-  }
-
-  /**
-   * Returns a copy of this trial with the given timeout for each of its steps.
-   *
-   * @deprecated Use {@link #stepTimeout(Duration)}.
-   */
-  @Deprecated
-  public Trial patience(Duration newStepTimeout) {
-    return stepTimeout(newStepTimeout);
   }
 
   /**

@@ -11,14 +11,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import org.apiguardian.api.API;
 
 /**
  * Gives exploration and shrinking access to the settings of a trial.
  *
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class TrialAccess {
   private TrialAccess() {}
 

@@ -7,14 +7,12 @@ import dev.ordeal.harness.internal.run.store.NoOutput;
 import dev.ordeal.harness.internal.run.store.StoredOutput;
 import dev.ordeal.results.Journal;
 import java.util.ArrayList;
-import org.apiguardian.api.API;
 
 /**
  * Runs simulated trials in memory, for searches that make many runs and keep few. Thread-safe.
  *
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public final class UnstoredRuns {
   private UnstoredRuns() {}
 

@@ -260,7 +260,7 @@ class SeedsTest {
 
   /** Returns a trial whose first run has an unconfirmed kill and these gaps. */
   private Trial inconclusiveOnce(Verdict checked, Gap... gaps) {
-    var kill = Map.of("kill", new Evidence.FaultTally(1, 0, 1, 0));
+    var kill = Map.of("kill", new Evidence.FaultTally(1, 0, 1, 0, List.of()));
     var evidence = new Evidence(Map.of(), kill, List.of()).and(Evidence.missing(List.of(gaps)));
     Verdict first = checked.withEvidence(evidence);
     var firstRun = new AtomicInteger();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.Processes;

@@ -133,22 +133,20 @@ class TrialOutcomesTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void only_the_deprecated_assertions_accept_an_alias() {
+  void an_alias_is_not_the_name_of_an_anomaly() {
     var lossy =
         trial()
             .workload(
                 Registers.judgedBy(h ->
                     Verdict.of(List.of(Anomaly.of("lost-element", "7 is missing", h.get(0))))));
-    Run run = lossy.patience(Duration.ofMinutes(1)).run();
+    Run run = lossy.run();
 
-    run.assertAnomaly("lost-element").assertConvicted("lost-write");
+    run.assertAnomaly("lost-element");
     assertThatThrownBy(() -> run.assertAnomaly("lost-write"))
         .hasMessageStartingWith("expected the anomaly lost-write, but found lost-element\n");
-    Seeds.asked(1).convict(lossy, "lost-write");
     assertThatThrownBy(() -> Seeds.configured(1).assertAnomaly(lossy, "lost-write"))
         .isInstanceOf(AssertionError.class);
-    assertThatThrownBy(() -> Seeds.asked(1).acquit(lossy)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> Seeds.configured(1).assertValid(lossy)).isInstanceOf(AssertionError.class);
   }
 
   @Test

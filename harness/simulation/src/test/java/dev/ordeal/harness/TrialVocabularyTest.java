@@ -13,7 +13,7 @@ import dev.ordeal.harness.trials.Registers;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Outcome;
-import dev.ordeal.results.run.Wording;
+import dev.ordeal.results.run.internal.Wording;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ordeal.toxiproxy;
 
-import dev.ordeal.toxiproxy.http.Api;
+import dev.ordeal.toxiproxy.internal.http.Api;
 import dev.ordeal.toxiproxy.model.Refusal;
 import java.io.IOException;
 import java.io.PrintStream;

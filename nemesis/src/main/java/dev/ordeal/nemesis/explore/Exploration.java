@@ -1,6 +1,6 @@
 package dev.ordeal.nemesis.explore;
 
-import dev.ordeal.harness.PlanReader;
+import dev.ordeal.harness.internal.PlanReader;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialAccess;

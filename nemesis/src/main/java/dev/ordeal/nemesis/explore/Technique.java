@@ -2,26 +2,17 @@ package dev.ordeal.nemesis.explore;
 
 import java.util.Set;
 import java.util.function.LongSupplier;
-import org.apiguardian.api.API;
 
 /**
  * A part of the search that can be switched off, to measure what it contributes.
  *
  * @hidden
  */
-@API(status = API.Status.INTERNAL)
 public enum Technique {
   /** Each run has its own few faults, rates, durations and load. */
   SWARM,
   /** Faults are triggered by events, and select messages by their type. */
-  EVENTS,
-  /**
-   * Has no effect.
-   *
-   * @deprecated the search does not vary earlier runs
-   */
-  @Deprecated
-  FEEDBACK;
+  EVENTS;
 
   /** Returns an exploration that uses only these techniques, with its budgets on this clock. */
   public static Exploration only(Set<Technique> used, Exploration exploration, LongSupplier nanos) {

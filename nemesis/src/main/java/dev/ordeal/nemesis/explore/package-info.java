@@ -5,9 +5,7 @@
  * stay within a {@link dev.ordeal.nemesis.explore.FaultModel}. A {@link
  * dev.ordeal.nemesis.explore.Counterexample} is a failing run together with its shrunk form.
  */
-@API(status = API.Status.EXPERIMENTAL)
 @NullMarked
 package dev.ordeal.nemesis.explore;
 
-import org.apiguardian.api.API;
 import org.jspecify.annotations.NullMarked;

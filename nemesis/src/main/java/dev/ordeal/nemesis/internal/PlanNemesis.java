@@ -10,7 +10,7 @@ import dev.ordeal.harness.Nemesis;
 import dev.ordeal.harness.Signals;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.harness.cluster.CustomLinks;
+import dev.ordeal.harness.cluster.internal.capabilities.CustomLinks;
 import dev.ordeal.harness.cluster.VirtualTime;
 import dev.ordeal.harness.cluster.internal.capabilities.FirstStartCrashes;
 import dev.ordeal.harness.internal.run.ListRun;

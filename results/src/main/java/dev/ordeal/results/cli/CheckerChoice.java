@@ -15,16 +15,16 @@ import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Models;
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.checkers.transactions.IsolationCheckers;
-import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
-import dev.ordeal.history.formats.Mapping;
-import dev.ordeal.history.formats.Mapping.Trait;
+import dev.ordeal.history.formats.internal.Mapping;
+import dev.ordeal.history.formats.internal.Mapping.Trait;
 import dev.ordeal.results.internal.recheck.Recheck;
 import dev.ordeal.results.run.RunInfo;
-import dev.ordeal.results.run.Wording;
+import dev.ordeal.results.run.internal.Wording;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -161,7 +161,7 @@ final class CheckerChoice {
                       value -> wording.on(startingAt(value))));
         }
         List<String> notes = notes(checker, renamed, history, verdict);
-        return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes));
+        return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of()));
       }
 
       @Override

@@ -8,7 +8,7 @@ import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Deadlines;
 import dev.ordeal.results.internal.environment.Daemons;
-import dev.ordeal.results.run.BrokenChecker;
+import dev.ordeal.results.run.internal.BrokenChecker;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.anomalies.AnomalyKind;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyKind;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.results.report.internal.text.Screen;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.history.formats.HistoryFormat;
-import dev.ordeal.history.formats.Mapping;
+import dev.ordeal.history.formats.internal.Mapping;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;

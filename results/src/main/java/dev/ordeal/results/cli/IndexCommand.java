@@ -2,8 +2,8 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.StoredRun;
-import dev.ordeal.results.report.ReportPage;
-import dev.ordeal.results.report.StorePage;
+import dev.ordeal.results.report.internal.ReportPage;
+import dev.ordeal.results.report.internal.StorePage;
 import dev.ordeal.results.run.CorruptRunException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

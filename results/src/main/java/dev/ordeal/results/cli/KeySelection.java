@@ -1,7 +1,7 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Conclusion;

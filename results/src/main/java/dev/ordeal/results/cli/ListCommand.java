@@ -1,7 +1,7 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.results.RunStore;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.run.RunSummary;
 import java.util.ArrayList;
 import java.util.List;

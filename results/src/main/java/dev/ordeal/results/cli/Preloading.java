@@ -7,7 +7,7 @@ import dev.ordeal.checkers.models.Models;
 import dev.ordeal.history.History;
 import dev.ordeal.history.formats.ImportOptions;
 import dev.ordeal.results.internal.environment.Daemons;
-import dev.ordeal.results.report.VerdictText;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import java.io.IOException;
 import java.time.Instant;

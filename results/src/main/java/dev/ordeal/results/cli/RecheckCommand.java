@@ -12,7 +12,7 @@ import dev.ordeal.results.internal.environment.ShellSyntax;
 import dev.ordeal.results.internal.recheck.Recheck;
 import dev.ordeal.results.internal.recheck.ReplacedVerdicts;
 import dev.ordeal.results.internal.recheck.RunRecheck;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.Outcome;

@@ -2,7 +2,7 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.SessionFolders;
-import dev.ordeal.results.report.ReportPage;
+import dev.ordeal.results.report.internal.ReportPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import dev.ordeal.checkers.internal.judge.Untested;
 import dev.ordeal.checkers.internal.judge.UntestedGroup;
 import dev.ordeal.results.NoSuchRunException;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.results.StoredExperiments;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.internal.text.RowText;
 import dev.ordeal.results.report.internal.text.Screen;

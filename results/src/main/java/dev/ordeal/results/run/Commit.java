@@ -1,5 +1,6 @@
 package dev.ordeal.results.run;
 
+import dev.ordeal.results.run.internal.BoundedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -29,12 +29,6 @@ public record Conclusion(
     boolean isBrokenChecker) {
 
   /**
-   * The text with which a run's message begins if its checker failed. It is needed to recognise
-   * checker failures in older runs, which were stored without the flag {@code isBrokenChecker}.
-   */
-  public static final String CHECKER_BROKE = "the checker broke on the history";
-
-  /**
    * Creates a conclusion with copies of the lists.
    *
    * @throws IllegalArgumentException if the outcome is valid or invalid, and the verdict is absent
@@ -54,56 +48,22 @@ public record Conclusion(
     }
   }
 
-  /**
-   * Creates the result of a run without the flag {@code isBrokenChecker}, as older runs were
-   * stored. Whether the checker failed is inferred from the message.
-   */
-  public Conclusion(
-      Outcome outcome,
-      Optional<Verdict> verdict,
-      String message,
-      List<String> suppressed,
-      Instant ended,
-      List<Phase> phases,
-      List<Figure> figures) {
-    this(
-        outcome,
-        verdict,
-        message,
-        suppressed,
-        ended,
-        phases,
-        figures,
-        outcome == Outcome.HARNESS_FAILURE && message.startsWith(CHECKER_BROKE));
-  }
-
-  /** Creates the result of a run without the metrics ({@code figures}) from the nodes' logs. */
-  public Conclusion(
-      Outcome outcome,
-      Optional<Verdict> verdict,
-      String message,
-      List<String> suppressed,
-      Instant ended,
-      List<Phase> phases) {
-    this(outcome, verdict, message, suppressed, ended, phases, List.of());
-  }
-
   /** Returns the conclusion of a run whose history was checked. */
   public static Conclusion of(Verdict verdict, Instant ended) {
     return new Conclusion(
-        Outcome.of(verdict), Optional.of(verdict), "", List.of(), ended, List.of());
+        Outcome.of(verdict), Optional.of(verdict), "", List.of(), ended, List.of(), List.of(), false);
   }
 
   /** Returns the conclusion of a run whose cluster could not be started. */
   public static Conclusion setupFailure(String message, Instant ended) {
     return new Conclusion(
-        Outcome.SETUP_FAILURE, Optional.empty(), message, List.of(), ended, List.of());
+        Outcome.SETUP_FAILURE, Optional.empty(), message, List.of(), ended, List.of(), List.of(), false);
   }
 
   /** Returns the conclusion of a run in which the harness, a client or a checker failed. */
   public static Conclusion harnessFailure(String message, Instant ended) {
     return new Conclusion(
-        Outcome.HARNESS_FAILURE, Optional.empty(), message, List.of(), ended, List.of());
+        Outcome.HARNESS_FAILURE, Optional.empty(), message, List.of(), ended, List.of(), List.of(), false);
   }
 
   /**
@@ -141,8 +101,11 @@ public record Conclusion(
         isBrokenChecker);
   }
 
-  /** Returns a copy with at most this many anomalies per verdict, and a problem that says so. */
-  Conclusion trimmed(int anomalies) {
+  /** Returns a copy with at most this many anomalies per verdict, and a problem that says so. 
+ *
+ * @hidden
+ */
+  public Conclusion trimmed(int anomalies) {
     if (verdict.isEmpty()) {
       return this;
     }

@@ -1,5 +1,7 @@
 package dev.ordeal.results.run;
 
+import dev.ordeal.results.run.internal.LogLines;
+import dev.ordeal.results.run.internal.PhaseLog;
 import java.nio.file.Path;
 import java.util.List;
 

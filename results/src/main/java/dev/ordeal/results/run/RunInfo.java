@@ -52,43 +52,6 @@ public record RunInfo(
   }
 
   /**
-   * Creates the configuration of a run without {@code began}, the wall-clock time that corresponds
-   * to time zero in the history.
-   */
-  public RunInfo(
-      String trial,
-      Instant started,
-      long seed,
-      String workload,
-      String checker,
-      ClusterInfo cluster,
-      int concurrency,
-      Duration timeLimit,
-      Faults faults,
-      Expectations expected,
-      Map<String, String> options,
-      Optional<Commit> commit,
-      Environment environment,
-      String again) {
-    this(
-        trial,
-        started,
-        seed,
-        workload,
-        checker,
-        cluster,
-        concurrency,
-        timeLimit,
-        faults,
-        expected,
-        options,
-        commit,
-        environment,
-        again,
-        Optional.empty());
-  }
-
-  /**
    * Returns a copy that records the wall-clock time that corresponds to time zero in the run's
    * history.
    */
@@ -140,7 +103,7 @@ public record RunInfo(
         Map.of(),
         Optional.empty(),
         Environment.here(),
-        "");
+        "", Optional.empty());
   }
 
   /**
@@ -166,15 +129,9 @@ public record RunInfo(
       services = List.copyOf(services);
     }
 
-    /** Creates the description of a cluster without services. */
-    public ClusterInfo(
-        String backend, String description, List<String> nodes, List<String> clientsAt) {
-      this(backend, description, nodes, clientsAt, List.of());
-    }
-
     /** Creates the description of a cluster whose clients connect to all nodes. */
     public ClusterInfo(String backend, String description, List<String> nodes) {
-      this(backend, description, nodes, nodes);
+      this(backend, description, nodes, nodes, List.of());
     }
   }
 

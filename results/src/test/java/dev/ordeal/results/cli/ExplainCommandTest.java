@@ -3,7 +3,7 @@ package dev.ordeal.results.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Gap.Cause;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.events.Goal;
 import dev.ordeal.history.internal.fields.PlainFields;
 import java.io.PrintWriter;

@@ -7,7 +7,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.results.RunFolder;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.JudgedPart;
+import dev.ordeal.results.run.internal.JudgedPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,8 +42,8 @@ class NoVerdictTest extends StoreCommands {
   @Test
   void a_trial_whose_checker_threw_has_that_exit_code_and_can_be_rechecked() {
     RunFolder folder = Samples.store(store(), "sound", CORRECT);
-    String message = Conclusion.CHECKER_BROKE + ": java.lang.StackOverflowError";
-    folder.conclude(Conclusion.harnessFailure(message, Samples.END));
+    String message = "the checker failed: java.lang.StackOverflowError";
+    folder.conclude(Conclusion.harnessFailure(message, Samples.END).withBrokenChecker(true));
     assertThat(ordeal("show", "sound")).isEqualTo(5);
     assertThat(out.toString()).contains("HARNESS FAILURE", message);
     assertThat(ordeal("recheck", "sound")).isZero();

@@ -13,6 +13,7 @@ import dev.ordeal.results.run.RunInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,7 +57,7 @@ class RecheckLivenessTest extends StoreCommands {
             Map.of("recovery", recovery),
             any.commit(),
             any.environment(),
-            any.again()));
+            any.again(), Optional.empty()));
     try (Journal journal = folder.journal()) {
       History.parse(HUNG_NODE.formatted(fault)).forEach(journal::append);
     }

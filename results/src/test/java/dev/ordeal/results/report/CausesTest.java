@@ -14,6 +14,9 @@ import dev.ordeal.history.Op;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.report.internal.FailureText;
+import dev.ordeal.results.report.internal.ReportPage;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.report.internal.page.PageOps;
 import dev.ordeal.results.report.internal.text.EvidenceText;
 import dev.ordeal.results.report.internal.text.Screen;
@@ -162,6 +165,7 @@ class CausesTest {
     // Releases that stored no causes also worded the gap differently.
     String older =
         Files.readString(json)
+            .replace("\"version\": 25", "\"version\": 1")
             .replace("gap_causes", "unknown_field")
             .replace("No read operation succeeded in the whole run", "No read was ever ok");
     Files.writeString(json, older);
@@ -173,7 +177,7 @@ class CausesTest {
   @ValueSource(booleans = {true, false})
   void a_broken_checker_is_a_stored_flag(boolean broken) {
     var failure =
-        Conclusion.harnessFailure(broken ? "reworded" : Conclusion.CHECKER_BROKE, Samples.END);
+        Conclusion.harnessFailure(broken ? "reworded" : "the checker broke on the history", Samples.END);
     Path run = stored(FAILED, failure.withBrokenChecker(broken));
     assertThat(StoredRun.open(run).conclusion().orElseThrow().isBrokenChecker()).isEqualTo(broken);
   }

@@ -13,10 +13,11 @@ import dev.ordeal.results.ExperimentSample;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.report.internal.ReportPage;
 import dev.ordeal.results.report.internal.text.NodeDiagnosisTest;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.Diagram;
-import dev.ordeal.results.run.Json;
+import dev.ordeal.results.run.internal.Diagram;
+import dev.ordeal.results.run.internal.Json;
 import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import dev.ordeal.results.run.RunInfo.Faults;
@@ -210,7 +211,7 @@ class PageInBrowserTest {
             Map.of(),
             Optional.empty(),
             one.environment(),
-            "");
+            "", Optional.empty());
     var history =
         History.of(
             Stream.of(
@@ -253,7 +254,7 @@ class PageInBrowserTest {
             Map.of(),
             Optional.empty(),
             one.environment(),
-            "");
+            "", Optional.empty());
     var history =
         History.parse(
             """

@@ -9,6 +9,8 @@ import com.google.javascript.jscomp.CompilerOptions;
 import com.google.javascript.jscomp.CompilerOptions.LanguageMode;
 import com.google.javascript.jscomp.DiagnosticGroups;
 import com.google.javascript.jscomp.SourceFile;
+import dev.ordeal.results.report.internal.ReportPage;
+import dev.ordeal.results.report.internal.StorePage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

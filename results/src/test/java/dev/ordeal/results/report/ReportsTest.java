@@ -3,7 +3,7 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Phase;
 import dev.ordeal.checkers.Verdict;
@@ -11,6 +11,8 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.internal.environment.ShellSyntax;
+import dev.ordeal.results.report.internal.FailureText;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo;
 import java.io.File;

@@ -9,6 +9,7 @@ import dev.ordeal.results.run.RunInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A sample run with faults at three points, between three operations. */
 public final class SweepSample {
@@ -84,7 +85,7 @@ public final class SweepSample {
         any.options(),
         any.commit(),
         any.environment(),
-        any.again());
+        any.again(), Optional.empty());
   }
 
   /** Returns an anomaly whose witness is the ops at these times, in milliseconds. */

@@ -10,12 +10,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;
+import dev.ordeal.results.report.internal.FailureText;
+import dev.ordeal.results.report.internal.ValueText;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.text.ActiveFaults;
 import dev.ordeal.results.report.internal.text.OpLines;
@@ -25,6 +28,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -102,7 +106,7 @@ class ViolationTextTest {
         info.options(),
         info.commit(),
         info.environment(),
-        info.again());
+        info.again(), Optional.empty());
   }
 
   @Test

@@ -1,7 +1,7 @@
 package dev.ordeal.systems.bench;
 
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.disks.FuseDisks;
+import dev.ordeal.harness.internal.disks.FuseDisks;
 import dev.ordeal.systems.runtime.LineClient;
 import dev.ordeal.systems.simulator.NamedNode;
 import java.io.BufferedReader;

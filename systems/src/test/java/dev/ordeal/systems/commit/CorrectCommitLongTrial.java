@@ -3,7 +3,7 @@ package dev.ordeal.systems.commit;
 import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.disks.FuseSupport;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.nemesis.Plan;

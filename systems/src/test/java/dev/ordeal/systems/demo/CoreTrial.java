@@ -1,7 +1,7 @@
 package dev.ordeal.systems.demo;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.systems.WholeMachine;
@@ -29,7 +29,7 @@ class CoreTrial {
       switch (Setting.CONTAINERS.find().orElse("auto")) {
         case "required" -> Optional.empty();
         case "off" -> Optional.of("The setting ordeal.containers is off.");
-        default -> ContainerEngine.problem();
+        default -> Engine.problem();
       };
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.harness.Run;
-import dev.ordeal.results.report.ReportPage;
+import dev.ordeal.results.report.internal.ReportPage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

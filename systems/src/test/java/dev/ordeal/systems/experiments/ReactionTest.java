@@ -17,7 +17,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.history.History;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.results.StoredExperiments;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.Systems;

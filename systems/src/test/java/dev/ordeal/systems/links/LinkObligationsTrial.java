@@ -17,7 +17,7 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.explore.Exploration;
-import dev.ordeal.results.StoredExperiments;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.links.Forwarder.Trait;
 import dev.ordeal.systems.raft.RaftTrials;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.results.report.RecoveryText;
+import dev.ordeal.results.report.internal.RecoveryText;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.Clusters;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.ordeal.systems.lock;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.disks.FuseSupport;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;

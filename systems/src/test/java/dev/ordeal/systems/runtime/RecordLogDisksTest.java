@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.cluster.disks.FuseDisks;
-import dev.ordeal.harness.cluster.disks.FuseSupport;
+import dev.ordeal.harness.internal.disks.FuseDisks;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.systems.simulator.NamedNode;
 import java.io.IOException;
 import java.nio.file.Files;

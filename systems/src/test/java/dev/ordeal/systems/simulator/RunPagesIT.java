@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.results.report.ReportPage;
+import dev.ordeal.results.report.internal.ReportPage;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Optional;

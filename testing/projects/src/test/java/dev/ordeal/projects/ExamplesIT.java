@@ -2,7 +2,7 @@ package dev.ordeal.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ class ExamplesIT {
   @Tag("long")
   void the_trial_of_the_compose_guide_passes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    ContainerEngine.problem().ifPresent(Assumptions::abort);
+    Engine.problem().ifPresent(Assumptions::abort);
     Example.copy("orders", "orders in compose")
         .assertIntegrationTestsPass(LocalImages.environment());
   }
@@ -93,7 +93,7 @@ class ExamplesIT {
     var example = Example.copy(name);
     String tests = example.sources("Test");
     if (tests.contains("@RequiresContainers")) {
-      ContainerEngine.problem().ifPresent(Assumptions::abort);
+      Engine.problem().ifPresent(Assumptions::abort);
     }
     if (tests.contains("Service.postgres")) {
       Programs.assumeInstalled();

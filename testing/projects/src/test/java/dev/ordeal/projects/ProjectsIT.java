@@ -2,7 +2,7 @@ package dev.ordeal.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ class ProjectsIT {
     var tests = build.run(project.tool().test());
     assertThat(tests).as(build.output()).containsOnlyKeys("correct", "buggy", "contained");
     assertThat(tests.get("correct")).as("the correct one in %s", folder).isEmpty();
-    if (ContainerEngine.problem().isEmpty()) {
+    if (Engine.problem().isEmpty()) {
       assertThat(tests.get("contained")).as("the one in a container in %s", folder).isEmpty();
     }
     var failure = tests.get("buggy");

@@ -1,6 +1,6 @@
 package dev.ordeal.projects;
 
-import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
@@ -23,7 +23,7 @@ class ShopIT {
   @Test
   void the_shop_passes_in_containers() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    ContainerEngine.problem().ifPresent(Assumptions::abort);
+    Engine.problem().ifPresent(Assumptions::abort);
     Example.copy("shop").assertIntegrationTestsPass(Example.quick(LocalImages.environment()));
   }
 }

@@ -1,6 +1,6 @@
 package dev.ordeal.projects;
 
-import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
@@ -19,7 +19,7 @@ class SpringBootExampleIT {
   @Test
   void the_spring_boot_test_of_the_guide_passes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
-    ContainerEngine.problem().ifPresent(Assumptions::abort);
+    Engine.problem().ifPresent(Assumptions::abort);
     Example.copy("spring-boot", "spring-boot in process")
         .assertIntegrationTestsPass(Example.quick(LocalImages.substitution()));
   }

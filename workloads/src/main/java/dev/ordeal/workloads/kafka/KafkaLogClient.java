@@ -3,7 +3,7 @@ package dev.ordeal.workloads.kafka;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.workloads.LogClient;
 import java.time.Duration;
 import java.util.ArrayList;

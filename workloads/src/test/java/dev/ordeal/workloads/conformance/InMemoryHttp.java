@@ -1,6 +1,6 @@
 package dev.ordeal.workloads.conformance;
 
-import dev.ordeal.harness.client.ThrownText;
+import dev.ordeal.harness.client.internal.ThrownText;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.Retries;
 import java.io.IOException;

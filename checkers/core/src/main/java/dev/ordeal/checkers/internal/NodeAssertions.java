@@ -6,7 +6,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.events.FailedAssertion;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 import java.util.stream.Collectors;
 

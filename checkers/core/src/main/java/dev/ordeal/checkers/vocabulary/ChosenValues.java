@@ -2,7 +2,7 @@ package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.util.HashSet;

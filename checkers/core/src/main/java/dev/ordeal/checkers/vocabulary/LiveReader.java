@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.vocabulary;
 
-import dev.ordeal.checkers.vocabulary.FunctionLookup.Kind;
+import dev.ordeal.checkers.vocabulary.internal.FunctionLookup.Kind;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import java.util.HashMap;

@@ -1,7 +1,8 @@
 package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Word.Unclear;
-import dev.ordeal.history.Notation;
+import dev.ordeal.checkers.vocabulary.internal.Synonyms;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.Collection;
 import java.util.List;

@@ -4,6 +4,8 @@ import dev.ordeal.checkers.vocabulary.Word.Canonical;
 import dev.ordeal.checkers.vocabulary.Word.Interpretation;
 import dev.ordeal.checkers.vocabulary.Word.Plain;
 import dev.ordeal.checkers.vocabulary.Word.Unclear;
+import dev.ordeal.checkers.vocabulary.internal.FunctionLookup;
+import dev.ordeal.checkers.vocabulary.internal.Synonyms;
 import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

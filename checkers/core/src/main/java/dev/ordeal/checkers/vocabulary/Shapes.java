@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
+import dev.ordeal.checkers.vocabulary.internal.KeyedShapes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

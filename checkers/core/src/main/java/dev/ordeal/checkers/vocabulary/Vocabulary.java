@@ -1,9 +1,11 @@
 package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.internal.names.IgnoredNames;
-import dev.ordeal.checkers.vocabulary.FunctionLookup.Kind;
+import dev.ordeal.checkers.vocabulary.internal.FunctionLookup;
+import dev.ordeal.checkers.vocabulary.internal.FunctionLookup.Kind;
+import dev.ordeal.checkers.vocabulary.internal.KeyedShapes;
 import dev.ordeal.history.History;
-import dev.ordeal.history.formats.Mapping.Trait;
+import dev.ordeal.history.formats.internal.Mapping.Trait;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,7 +17,6 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -214,7 +215,8 @@ public final class Vocabulary {
     return declared == null ? isOpenTo.test(operation) : declared.isEmpty();
   }
 
-  Vocabulary needing(Set<Trait> more) {
+/** @hidden */
+  public Vocabulary needing(Set<Trait> more) {
     var all = new HashSet<>(traits);
     return all.addAll(more)
         ? new Vocabulary(
@@ -230,12 +232,12 @@ public final class Vocabulary {
         : this;
   }
 
-  Set<Trait> traits() {
+/** @hidden */
+  public Set<Trait> traits() {
     return traits;
   }
 
   /** Returns a copy that validates the inputs of the functions that have no schema. */
-  @API(status = API.Status.INTERNAL)
   public Vocabulary withInputs(Shape input) {
     Function<Utterance, List<Word>> schema =
         operation ->
@@ -304,7 +306,6 @@ public final class Vocabulary {
   }
 
   /** Reads a history, and reports the work to a callback, which may end it with an exception. */
-  @API(status = API.Status.INTERNAL)
   public Reading read(History history, LongConsumer work) {
     var reader = new Reader(history, this);
     Reading reading = reader.read(work);
@@ -324,13 +325,19 @@ public final class Vocabulary {
     return new LiveReader(all.toList());
   }
 
-  /** Returns the schemas of a function of a history; empty if it may have any values. */
-  List<Word> words(String f) {
+  /** Returns the schemas of a function of a history; empty if it may have any values. 
+ *
+ * @hidden
+ */
+  public List<Word> words(String f) {
     return words.getOrDefault(renamed.getOrDefault(f, f), List.of());
   }
 
-  /** Returns the interpretation of an operation's function. */
-  FunctionLookup lookup(Utterance operation) {
+  /** Returns the interpretation of an operation's function. 
+ *
+ * @hidden
+ */
+  public FunctionLookup lookup(Utterance operation) {
     String f = operation.f();
     if (ignored.contains(f)) {
       return new FunctionLookup(IgnoredNames.of(f), List.of(), Kind.IGNORED);

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.vocabulary;
 import dev.ordeal.checkers.vocabulary.Form.Meaning;
 import dev.ordeal.checkers.vocabulary.Form.Unreadable;
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
+import dev.ordeal.checkers.vocabulary.internal.KeyedShapes;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -24,18 +25,27 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
     this(f, input, answer, false);
   }
 
-  /** The result of interpreting an operation. */
-  sealed interface Interpretation {}
+  /** The result of interpreting an operation. 
+ *
+ * @hidden
+ */
+  public sealed interface Interpretation {}
 
   /**
    * The operation is in canonical form.
    *
    * @param isAnySuch whether that holds for every operation whose values have the same structure
-   */
-  record Plain(boolean isAnySuch) implements Interpretation {}
+   
+ *
+ * @hidden
+ */
+  public record Plain(boolean isAnySuch) implements Interpretation {}
 
-  /** The operation is unambiguous, and {@code operation} is its canonical form. */
-  record Canonical(Utterance operation) implements Interpretation {}
+  /** The operation is unambiguous, and {@code operation} is its canonical form. 
+ *
+ * @hidden
+ */
+  public record Canonical(Utterance operation) implements Interpretation {}
 
   /**
    * The operation cannot be interpreted.
@@ -43,10 +53,14 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
    * @param word the schema that it does not match
    * @param isResult whether the problem is in the result rather than the input
    * @param hint a hint on how to fix it; may be empty
-   */
-  record Unclear(Word word, boolean isResult, String hint) implements Interpretation {}
+   
+ *
+ * @hidden
+ */
+  public record Unclear(Word word, boolean isResult, String hint) implements Interpretation {}
 
-  Interpretation interpret(Utterance operation) {
+/** @hidden */
+  public Interpretation interpret(Utterance operation) {
     Form invokedWith =
         isListedTwice(operation)
             ? Form.meaning(null)
@@ -80,8 +94,11 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
         && !(list.size() == 2 && (list.get(1) == null || list.get(1) instanceof List));
   }
 
-  /** Returns whether the function takes no argument besides a key, and returns data. */
-  boolean isRead() {
+  /** Returns whether the function takes no argument besides a key, and returns data. 
+ *
+ * @hidden
+ */
+  public boolean isRead() {
     Shape plain = input.rule() instanceof KeyedShapes.Input keyed ? keyed.inner() : input;
     return (plain == Shapes.NAME || f.equals("get")) && !isAcknowledged();
   }
@@ -106,21 +123,30 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
   /**
    * Returns whether the input of an operation is the name of the single object. It is not if the
    * history repeats the result of a read in its invocation, as some do.
-   */
-  boolean isNamed(Utterance operation) {
+   
+ *
+ * @hidden
+ */
+  public boolean isNamed(Utterance operation) {
     return input == Shapes.NAME
         && (isAcknowledged()
             || operation.seen() && !Objects.equals(operation.input(), operation.output()));
   }
 
-  /** Returns whether the result only acknowledges the operation, so that checkers ignore it. */
-  boolean isAcknowledged() {
+  /** Returns whether the result only acknowledges the operation, so that checkers ignore it. 
+ *
+ * @hidden
+ */
+  public boolean isAcknowledged() {
     Shape plain = answer.rule() instanceof KeyedShapes.ResultRule keyed ? keyed.inner() : answer;
     return plain == Shapes.DONE || plain == Shapes.ANYTHING;
   }
 
-  /** Returns an input or a result in canonical form without its key. */
-  @Nullable Object inner(@Nullable Object value) {
+  /** Returns an input or a result in canonical form without its key. 
+ *
+ * @hidden
+ */
+  public @Nullable Object inner(@Nullable Object value) {
     return isKeyed ? value instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : null : value;
   }
 

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.FlowSubsets.Move;
 import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;

@@ -4,7 +4,8 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.formats.internal.Mapping;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.readers.FormatGuess;
 import dev.ordeal.history.formats.internal.readers.NotationLines;
@@ -74,7 +75,7 @@ public enum HistoryFormat {
   /** JSON Lines, the format of stored runs; see {@link JsonLines}. */
   JSON_LINES(
       "jsonl", "objects {\"process\":0, \"type\":\"invoke\", ...}, one per line or in an array"),
-  /** Ordeal's compact text notation; see {@link dev.ordeal.history.Notation}. */
+  /** Ordeal's compact text notation; see {@link dev.ordeal.history.internal.Notation}. */
   NOTATION("notation", "lines such as 0.5s p3 invoke read"),
   /** The EDN format of Jepsen, Knossos and Elle; see {@link JepsenEdn}. */
   EDN("edn", "maps {:process 0, :type :invoke, :f :read} or tuples [0 :invoke :read nil]"),
@@ -164,8 +165,11 @@ public enum HistoryFormat {
     return new Imported(result.history(), notes);
   }
 
-  /** Passes on the records of a file in a format, or else in the detected one. */
-  static void read(InputStream in, @Nullable HistoryFormat given, OpRecords records)
+  /** Passes on the records of a file in a format, or else in the detected one. 
+ *
+ * @hidden
+ */
+  public static void read(InputStream in, @Nullable HistoryFormat given, OpRecords records)
       throws IOException {
     try {
       DecodedText text = DecodedText.of(in);

@@ -40,11 +40,6 @@ public record ImportOptions(
     types = Map.copyOf(types);
   }
 
-  /** Creates options with which the importer infers the meanings of all fields. */
-  public ImportOptions(Limits limits, Order order, boolean isFailedCasAnswer) {
-    this(limits, order, isFailedCasAnswer, Map.of(), Set.of(), Map.of());
-  }
-
   /** The criterion that determines the order of the ops of a file. */
   public enum Order {
     /**
@@ -70,7 +65,7 @@ public record ImportOptions(
    * a failed compare-and-set implies nothing about the register.
    */
   public static ImportOptions of(Limits limits) {
-    return new ImportOptions(limits, Order.TOLD_BY_FILE, false);
+    return new ImportOptions(limits, Order.TOLD_BY_FILE, false, Map.of(), Set.of(), Map.of());
   }
 
   /** Returns a copy of these options that orders the ops by the given criterion. */

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.linearizable;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
@@ -9,9 +9,11 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.internal.custom.MissingElement;
 import dev.ordeal.checkers.internal.custom.ModifiedState;
 import dev.ordeal.checkers.internal.custom.Unexplained;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
@@ -22,7 +24,7 @@ import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.ContinuedClients;
 import dev.ordeal.checkers.models.Independent;
-import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.History;
@@ -53,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of the model's state
  */
-public final class Linearizable<S> extends ModelChecker<S> implements Checker {
+public final class Linearizable<S> implements Checker, CustomCode {
   /**
    * The default number of search steps after which the verdict is unknown. If there is a {@link
    * Deadline}, the deadline applies instead of this default. Regardless of the remaining budget,
@@ -65,6 +67,7 @@ public final class Linearizable<S> extends ModelChecker<S> implements Checker {
   /** Longer orders are verified, but not included in the statistics. */
   private static final int SHOWN_ORDER = 1_000;
 
+  private final Model<S> model;
   private final long budgetSteps;
 
   /** The algorithms to try before the general search; null for those of the model's structure. */
@@ -79,7 +82,7 @@ public final class Linearizable<S> extends ModelChecker<S> implements Checker {
       @Nullable List<Algorithm> chosen,
       boolean isExplained,
       Deadline deadline) {
-    super(model);
+    this.model = model;
     this.budgetSteps = budgetSteps;
     this.chosen = chosen;
     this.isExplained = isExplained;
@@ -309,5 +312,20 @@ public final class Linearizable<S> extends ModelChecker<S> implements Checker {
         ? violations.explained(
             refuted, part -> stages().search(part.key(), part.problem(), budgetSteps))
         : violations.unexplained(refuted.get(0));
+  }
+
+  /** @hidden */
+  @Override
+  public boolean hasCustomCode() {
+    return isCustom(model);
+  }
+
+  private static boolean isCustom(Model<?> model) {
+    if (model instanceof ContinuedClients<?> continued) {
+      return isCustom(continued.model());
+    }
+    return model instanceof Independent<?> each
+        ? isCustom(each.model())
+        : !model.getClass().getPackageName().equals(Independent.class.getPackageName());
   }
 }

@@ -8,7 +8,7 @@ import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.internal.endings.Excerpts;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -9,7 +9,7 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;
 import java.util.List;

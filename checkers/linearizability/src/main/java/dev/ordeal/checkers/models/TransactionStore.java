@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.models;
 
 import dev.ordeal.checkers.Structure;
+import dev.ordeal.checkers.models.internal.TransactionShapes;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import java.util.List;
 import java.util.Map;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.linearizable.RandomOperations.Vocabulary;
 import dev.ordeal.checkers.linearizable.internal.Algorithms;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;

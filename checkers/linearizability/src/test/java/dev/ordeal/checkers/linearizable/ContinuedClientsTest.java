@@ -12,6 +12,7 @@ import dev.ordeal.checkers.linearizable.fuzz.Dice;
 import dev.ordeal.checkers.linearizable.fuzz.RandomHistory;
 import dev.ordeal.checkers.linearizable.fuzz.Subject;
 import dev.ordeal.checkers.linearizable.fuzz.Subjects;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.checkers.models.OwnerAwareMutex;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.history.History;

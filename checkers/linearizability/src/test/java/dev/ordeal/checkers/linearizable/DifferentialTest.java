@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.RandomOperations.Vocabulary;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;

@@ -6,6 +6,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.RandomOperations.Vocabulary;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

@@ -6,6 +6,7 @@ import dev.ordeal.bench.OrdinaryLog;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.MinConflicts;
 import dev.ordeal.checkers.models.Independent;

@@ -8,6 +8,8 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.formats.internal.Mapping;
+import dev.ordeal.history.formats.internal.Signatures;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import java.io.ByteArrayOutputStream;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.ObservedIds;

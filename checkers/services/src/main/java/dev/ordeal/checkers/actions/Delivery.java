@@ -5,7 +5,7 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.actions.internal.Tracers;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.HashSet;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.internal.timeline.PassedCheck;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -15,7 +15,7 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.FailureCause;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.ForeignRow;
 import dev.ordeal.checkers.actions.internal.ObservedIds;

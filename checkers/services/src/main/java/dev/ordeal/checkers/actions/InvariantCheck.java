@@ -11,7 +11,7 @@ import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.actions.internal.Views;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.Entities;

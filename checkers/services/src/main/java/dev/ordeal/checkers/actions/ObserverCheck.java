@@ -10,7 +10,7 @@ import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Optional;

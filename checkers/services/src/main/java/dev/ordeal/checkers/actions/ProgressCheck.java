@@ -15,7 +15,7 @@ import dev.ordeal.checkers.internal.progress.Liveness.Unserved;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.Action;
@@ -9,7 +9,7 @@ import dev.ordeal.checkers.actions.internal.Recurrence;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;

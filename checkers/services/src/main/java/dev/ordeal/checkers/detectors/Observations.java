@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.detectors;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
 import dev.ordeal.history.History;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.elections;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.elections;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.checkers.vocabulary.Reading;

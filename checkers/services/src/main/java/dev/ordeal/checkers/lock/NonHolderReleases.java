@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.lock;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.lock;
 import static dev.ordeal.checkers.lock.NonHolderReleases.token;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;

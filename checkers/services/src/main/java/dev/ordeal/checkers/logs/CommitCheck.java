@@ -2,7 +2,7 @@ package dev.ordeal.checkers.logs;
 
 import static dev.ordeal.checkers.logs.LogAnomaly.LOST_COMMIT;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -15,7 +15,7 @@ import dev.ordeal.checkers.logs.Violations.Proof;
 import dev.ordeal.checkers.logs.internal.Commits;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.logs;
 import static dev.ordeal.checkers.logs.LogAnomaly.REWOUND_POLL;
 import static dev.ordeal.checkers.logs.LogAnomaly.SKIPPED_RECORD;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.logs;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

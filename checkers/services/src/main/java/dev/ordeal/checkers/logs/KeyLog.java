@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.logs;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

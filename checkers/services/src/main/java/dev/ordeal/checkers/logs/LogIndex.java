@@ -5,11 +5,11 @@ import static dev.ordeal.checkers.logs.LogAnomaly.CONFLICTING_OFFSET;
 import static dev.ordeal.checkers.logs.LogAnomaly.DUPLICATE_RECORD;
 import static dev.ordeal.checkers.logs.LogAnomaly.REORDERED_RECORD;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.logs.Violations.Proof;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.logs;
 
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.checkers.vocabulary.Form;
-import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
 import dev.ordeal.checkers.vocabulary.Shapes;

@@ -5,10 +5,10 @@ import static dev.ordeal.checkers.logs.LogAnomaly.LOST_RECORD;
 import static dev.ordeal.checkers.logs.LogAnomaly.REORDERED_RECORD;
 import static dev.ordeal.checkers.logs.LogAnomaly.SKIPPED_RECORD;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.logs.Violations.Proof;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.logs;
 
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import org.jspecify.annotations.Nullable;
 
 /** A record that a client tried to send, and what the history shows of it. Mutable. */

@@ -10,7 +10,7 @@ import dev.ordeal.checkers.internal.timeline.DamagedNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.routes;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.List;
 
 /**

@@ -4,13 +4,15 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
+import dev.ordeal.checkers.services.internal.ClientOperation;
+import dev.ordeal.checkers.services.internal.Sources;
 import dev.ordeal.checkers.vocabulary.Reading;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model.Call;
@@ -13,6 +13,8 @@ import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.finalstate.Shortfall;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Counter;
+import dev.ordeal.checkers.services.internal.ClientOperation;
+import dev.ordeal.checkers.services.internal.FinalState;
 import dev.ordeal.checkers.vocabulary.Reading;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultWindows;
+import dev.ordeal.checkers.services.internal.ClientOperation;
 import dev.ordeal.history.History;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package dev.ordeal.checkers.services;
 
+import dev.ordeal.checkers.services.internal.ClientOperation;
+
 /**
  * Computes the lowest value that a read of a counter may return: the sum of all additions
  * acknowledged before the read began, minus all subtractions that may have taken effect before the

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -11,7 +11,8 @@ import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;
-import dev.ordeal.history.Notation;
+import dev.ordeal.checkers.services.internal.ClientOperation;
+import dev.ordeal.history.internal.Notation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

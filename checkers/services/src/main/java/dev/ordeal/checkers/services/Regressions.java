@@ -1,6 +1,7 @@
 package dev.ordeal.checkers.services;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
+import dev.ordeal.checkers.services.internal.ClientOperation;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

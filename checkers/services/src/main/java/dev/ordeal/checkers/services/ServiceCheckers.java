@@ -7,6 +7,7 @@ import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.AppendLog;
 import dev.ordeal.checkers.models.Counter;
 import dev.ordeal.checkers.models.GrowOnlySet;
+import dev.ordeal.checkers.services.internal.KeptElements;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Shapes;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
@@ -44,8 +45,11 @@ public final class ServiceCheckers {
   private static final KeptElements EFFECTS =
       new KeptElements("request", "effects", "lost-effect", "repeated-effect", false, false);
 
-  /** The checks of sets and logs. */
-  static final List<KeptElements> GROWING = List.of(SET, LOG);
+  /** The checks of sets and logs. 
+ *
+ * @hidden
+ */
+  public static final List<KeptElements> GROWING = List.of(SET, LOG);
 
   private ServiceCheckers() {}
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checkers.services;
 
+import dev.ordeal.checkers.services.internal.ClientOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

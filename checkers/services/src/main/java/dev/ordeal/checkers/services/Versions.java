@@ -1,5 +1,7 @@
 package dev.ordeal.checkers.services;
 
+import dev.ordeal.checkers.services.internal.ClientOperation;
+import dev.ordeal.checkers.services.internal.Sources;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.store;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
@@ -16,7 +16,7 @@ import dev.ordeal.checkers.store.internal.KeyUpdates;
 import dev.ordeal.checkers.store.internal.KeyUpdates.Read;
 import dev.ordeal.checkers.store.internal.KeyUpdates.Update;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.history.formats.ImportOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

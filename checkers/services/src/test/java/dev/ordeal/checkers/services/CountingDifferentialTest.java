@@ -7,6 +7,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Counter;
+import dev.ordeal.checkers.services.internal.ClientOperation;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

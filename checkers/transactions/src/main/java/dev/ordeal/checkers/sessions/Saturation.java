@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.sessions;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.internal.Digraph;
 import java.util.Arrays;

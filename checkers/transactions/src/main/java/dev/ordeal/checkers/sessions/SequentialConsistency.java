@@ -6,7 +6,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
-import dev.ordeal.checkers.anomalies.Diagnosis;
+import dev.ordeal.checkers.anomalies.internal.Diagnosis;
 import dev.ordeal.history.History;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

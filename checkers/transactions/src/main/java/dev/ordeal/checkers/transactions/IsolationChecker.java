@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget.Limit;
+import dev.ordeal.checkers.internal.budget.Budget.Limit;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;

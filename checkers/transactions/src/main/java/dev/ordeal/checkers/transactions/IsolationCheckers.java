@@ -2,11 +2,11 @@ package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.models.Bank;
-import dev.ordeal.checkers.models.TransactionShapes;
+import dev.ordeal.checkers.models.internal.TransactionShapes;
 import dev.ordeal.checkers.transactions.internal.InitialValue;
 import dev.ordeal.checkers.transactions.internal.SingleSteps;
 import dev.ordeal.checkers.transactions.internal.isolation.Order;
-import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.PlainData;
 import java.util.LinkedHashMap;

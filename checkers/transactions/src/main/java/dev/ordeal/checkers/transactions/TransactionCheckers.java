@@ -6,7 +6,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Bank;
 import dev.ordeal.checkers.models.RegisterStore;
-import dev.ordeal.checkers.models.TransactionShapes;
+import dev.ordeal.checkers.models.internal.TransactionShapes;
 import dev.ordeal.checkers.models.TransactionStore;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;

@@ -6,7 +6,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashMap;

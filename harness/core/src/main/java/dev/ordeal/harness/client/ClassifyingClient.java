@@ -1,5 +1,6 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.harness.client.internal.ThrownText;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.client;
 
 import dev.ordeal.harness.internal.BackgroundThread;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import java.io.IOException;
 import java.time.Duration;

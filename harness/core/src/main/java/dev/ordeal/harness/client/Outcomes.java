@@ -1,7 +1,9 @@
 package dev.ordeal.harness.client;
 
+import dev.ordeal.harness.client.internal.ThrownCause;
+import dev.ordeal.harness.client.internal.ThrownText;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.net.BindException;

@@ -1,5 +1,6 @@
 package dev.ordeal.harness.cluster;
 
+import dev.ordeal.harness.cluster.internal.capabilities.CustomFaults;
 import java.util.List;
 import java.util.function.Function;
 

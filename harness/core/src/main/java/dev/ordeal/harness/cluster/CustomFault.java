@@ -1,6 +1,7 @@
 package dev.ordeal.harness.cluster;
 
 import dev.ordeal.checkers.timeline.FaultTrait;
+import dev.ordeal.harness.cluster.internal.capabilities.Maintenance;
 import java.util.List;
 import java.util.Set;
 

@@ -85,10 +85,6 @@ public interface Network {
      * @param isOfRequests whether an HTTP/2 connection loses only its next request
      */
     record Silencing(boolean isOfRequests) implements OfConnections {
-      /** Creates a silence of whole connections. */
-      public Silencing() {
-        this(false);
-      }
     }
 
     /**

@@ -80,32 +80,6 @@ public record NodePlace(
     advertised = List.copyOf(advertised);
   }
 
-  /** Creates an instance without advertised addresses and certificates. */
-  public NodePlace(
-      String name,
-      HostPort listen,
-      SortedMap<String, HostPort> peers,
-      String data,
-      SortedMap<String, Port> ports,
-      List<Endpoint> endpoints) {
-    this(name, listen, peers, data, ports, endpoints, List.of(), Optional.empty());
-  }
-
-  /** Creates an instance for a node of a cluster without services. */
-  public NodePlace(
-      String name,
-      HostPort listen,
-      SortedMap<String, HostPort> peers,
-      String data,
-      SortedMap<String, Port> ports) {
-    this(name, listen, peers, data, ports, List.of());
-  }
-
-  /** Creates an instance for a node without additional ports. */
-  public NodePlace(String name, HostPort listen, SortedMap<String, HostPort> peers, String data) {
-    this(name, listen, peers, data, new TreeMap<>());
-  }
-
   /**
    * Returns the address on which the node must listen for the named port.
    *

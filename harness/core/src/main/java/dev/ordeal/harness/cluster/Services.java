@@ -41,18 +41,6 @@ public record Services(List<Member> all) {
       dependencies = List.copyOf(dependencies);
     }
 
-    /** Creates a service that must keep all acknowledged writes, and has no standby. */
-    public Member(
-        String name,
-        String kind,
-        List<String> nodes,
-        List<String> dependencies,
-        boolean isExempt,
-        boolean isHttp,
-        boolean isJob) {
-      this(name, kind, nodes, dependencies, isExempt, isHttp, isJob, Duration.ZERO, false);
-    }
-
     /** Creates a service that is not a job. */
     public Member(
         String name,
@@ -61,7 +49,7 @@ public record Services(List<Member> all) {
         List<String> dependencies,
         boolean isExempt,
         boolean isHttp) {
-      this(name, kind, nodes, dependencies, isExempt, isHttp, false);
+      this(name, kind, nodes, dependencies, isExempt, isHttp, false, Duration.ZERO, false);
     }
   }
 

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apiguardian.api.API;
 
 /**
  * The seed and the folders with which a {@link Backend} opens a cluster.
@@ -22,18 +21,12 @@ public record Site(
   private static final Path NOWHERE =
       Path.of(System.getProperty("java.io.tmpdir"), "ordeal-site-without-files");
 
-  /** Creates a site without hooks. */
-  public Site(long seed, Path logs, Path data, Set<Class<?>> wanted) {
-    this(seed, logs, data, wanted, Map.of());
-  }
-
   /** Creates a site that wants no further capabilities. */
   public Site(long seed, Path logs, Path data) {
-    this(seed, logs, data, Set.of());
+    this(seed, logs, data, Set.of(), Map.of());
   }
 
   /** Returns a copy that also wants these capabilities. */
-  @API(status = API.Status.INTERNAL)
   public Site wanting(Set<Class<?>> more) {
     var all = new HashSet<>(wanted);
     all.addAll(more);
@@ -41,7 +34,6 @@ public record Site(
   }
 
   /** Returns a copy that also has this hook. */
-  @API(status = API.Status.INTERNAL)
   public <T> Site with(Class<T> type, T hook) {
     var all = new HashMap<>(hooks);
     all.put(type, hook);
@@ -49,19 +41,16 @@ public record Site(
   }
 
   /** Returns the hook of a type, if the site has one. */
-  @API(status = API.Status.INTERNAL)
   public <T> Optional<T> hook(Class<T> type) {
     return Optional.ofNullable(type.cast(hooks.get(type)));
   }
 
   /** Returns a site whose folders do not exist, for a simulation that must write no files. */
-  @API(status = API.Status.INTERNAL)
   public static Site withoutFiles(long seed) {
     return new Site(seed, NOWHERE, NOWHERE);
   }
 
   /** Returns whether the folders of this site may be used. */
-  @API(status = API.Status.INTERNAL)
   public boolean hasFiles() {
     return !logs.equals(NOWHERE);
   }

@@ -26,25 +26,9 @@ public record Context(
     Optional<FinalPhase> finalPhase,
     Load load) {
 
-  /** Creates a context with an unchanged load. */
-  public Context(
-      long time,
-      ProcessSet processes,
-      ProcessSet free,
-      long seed,
-      long disturbed,
-      Optional<FinalPhase> finalPhase) {
-    this(time, processes, free, seed, disturbed, finalPhase, Load.UNCHANGED);
-  }
-
-  /** Creates a context outside the final phase. */
-  public Context(long time, ProcessSet processes, ProcessSet free, long seed, long disturbed) {
-    this(time, processes, free, seed, disturbed, Optional.empty());
-  }
-
   /** Creates a context in which the nemesis has not acted yet. */
   public Context(long time, ProcessSet processes, ProcessSet free, long seed) {
-    this(time, processes, free, seed, 0);
+    this(time, processes, free, seed, 0, Optional.empty(), Load.UNCHANGED);
   }
 
   /**

@@ -3,7 +3,9 @@ package dev.ordeal.harness.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +21,7 @@ class NodePlaceTest {
           at(2),
           new TreeMap<>(Map.of("n1", at(1), "n3", at(3))),
           "/data",
-          new TreeMap<>(Map.of("peer", PEER)));
+          new TreeMap<>(Map.of("peer", PEER)), List.of(), List.of(), Optional.empty());
 
   private static HostPort at(int port) {
     return new HostPort("h", port);

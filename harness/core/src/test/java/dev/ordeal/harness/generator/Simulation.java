@@ -4,6 +4,7 @@ import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
@@ -125,7 +126,7 @@ record Simulation(
     }
 
     private Context context() {
-      return new Context(now, processes, free, seed, disturbed);
+      return new Context(now, processes, free, seed, disturbed, Optional.empty(), Load.UNCHANGED);
     }
 
     private Generator invoke(Generator.Emit emit) {

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.harness.Run;
-import dev.ordeal.results.report.ReportPage;
+import dev.ordeal.results.report.internal.ReportPage;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

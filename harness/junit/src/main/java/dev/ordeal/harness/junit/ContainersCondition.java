@@ -1,6 +1,6 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.harness.cluster.containers.ContainerEngine;
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -20,7 +20,7 @@ final class ContainersCondition implements ExecutionCondition {
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     var setting =
         context.getConfigurationParameter(SETTING).or(Setting.CONTAINERS::find).orElse("");
-    return decide(setting, ContainerEngine::problem);
+    return decide(setting, Engine::problem);
   }
 
   /** Queries the container engine only if necessary, because the first query takes seconds. */

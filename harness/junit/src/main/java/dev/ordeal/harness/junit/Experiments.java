@@ -11,7 +11,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.ViolationError;
 import dev.ordeal.harness.internal.run.judge.Reruns;
 import dev.ordeal.results.NoSuchRunException;
-import dev.ordeal.results.StoredExperiments;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.results.run.CorruptRunException;
 import dev.ordeal.results.run.Outcome;

@@ -1,6 +1,6 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.results.Settings;
+import dev.ordeal.results.internal.store.Settings;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.junit;
 
 import dev.ordeal.results.internal.environment.ShellSyntax;
-import dev.ordeal.results.run.BoundedFiles;
+import dev.ordeal.results.run.internal.BoundedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

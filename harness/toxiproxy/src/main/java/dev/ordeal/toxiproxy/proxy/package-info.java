@@ -1,7 +1,4 @@
-/**
- * The TCP proxies of the Toxiproxy server: their listening sockets, their attempts to connect to
- * upstream servers, and the forwarding of each connection in both directions.
- */
+/** The address of a proxy, and a change to it. */
 @NullMarked
 package dev.ordeal.toxiproxy.proxy;
 

@@ -6,7 +6,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.Hit;
 import dev.ordeal.checkers.internal.events.RunEvent.Watch;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.nemesis.Triggered;

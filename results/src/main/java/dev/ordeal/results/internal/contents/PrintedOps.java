@@ -1,7 +1,7 @@
 package dev.ordeal.results.internal.contents;
 
 import dev.ordeal.checkers.internal.events.EventDetails;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package dev.ordeal.results.internal.recheck;
 
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.RunJson;
+import dev.ordeal.results.run.internal.RunJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.harness.cluster.disks.FuseSupport;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.ordeal.systems.reference.internal;
 
 import dev.ordeal.harness.client.Wording;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Map;

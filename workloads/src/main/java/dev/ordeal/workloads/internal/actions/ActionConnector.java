@@ -8,7 +8,7 @@ import dev.ordeal.harness.RunConnector;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.environment.Daemons;

@@ -8,7 +8,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.internal.phases.CannotDecide;
 import dev.ordeal.history.FailureCause;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
-import dev.ordeal.harness.client.ThrownCause;
+import dev.ordeal.harness.client.internal.ThrownCause;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -70,7 +72,7 @@ class PaceTest {
     var rates = new long[80];
     for (long now = 0; now < rates.length * SECOND; now += SECOND / 200) {
       long disturbed = now < 10 * SECOND ? 0 : now < 70 * SECOND ? 10 * SECOND : 70 * SECOND;
-      var context = new Context(now, all, all, 1, disturbed);
+      var context = new Context(now, all, all, 1, disturbed, Optional.empty(), Load.UNCHANGED);
       if (load.next(context) instanceof Generator.Emit emit && emit.op().time() <= now) {
         Op op = emit.op();
         Op result = disturbed == 10 * SECOND ? op.fail("503") : op.ok();

@@ -3,10 +3,12 @@ package dev.ordeal.workloads.internal.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.generator.Context;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +24,7 @@ class CommitGateTest {
   private Context context() {
     var processes = ProcessSet.of(2, false);
     now++;
-    return new Context(now, processes, processes, 0, isNemesisBusy ? now : disturbed);
+    return new Context(now, processes, processes, 0, isNemesisBusy ? now : disturbed, Optional.empty(), Load.UNCHANGED);
   }
 
   private void observe(Op event) {

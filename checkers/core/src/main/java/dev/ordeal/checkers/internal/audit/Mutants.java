@@ -2,7 +2,7 @@ package dev.ordeal.checkers.internal.audit;
 
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.internal.audit;
 
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

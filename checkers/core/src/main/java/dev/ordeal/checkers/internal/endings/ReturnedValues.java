@@ -3,7 +3,7 @@ package dev.ordeal.checkers.internal.endings;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -40,11 +40,6 @@ public record StrayTraffic(long count, String target, String unmeasured) {
   }
 
   static StrayTraffic in(PlainFields link) {
-    if (link.flag("held-directly")
-        || Stream.of("strays", "unexplained", "coincidences")
-            .anyMatch(key -> link.number(key) > 0)) {
-      return new StrayTraffic(0, "", "a run of format 6 lacks the times of its direct connections");
-    }
     var fields = link.object(KEY);
     return new StrayTraffic(
         fields.number("count"), fields.text("target"), fields.text("unmeasured"));

@@ -7,7 +7,7 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;

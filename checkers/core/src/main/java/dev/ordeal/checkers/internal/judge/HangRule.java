@@ -22,7 +22,7 @@ import dev.ordeal.checkers.internal.progress.Liveness;
 import dev.ordeal.checkers.internal.rules.Doubt;
 import dev.ordeal.checkers.internal.rules.Ruling;
 import dev.ordeal.checkers.internal.rules.StepRule;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.Collections;

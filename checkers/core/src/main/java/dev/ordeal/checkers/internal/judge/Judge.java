@@ -4,7 +4,7 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.RecoveryOf;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
@@ -32,9 +32,9 @@ import dev.ordeal.checkers.internal.rules.StallRule;
 import dev.ordeal.checkers.internal.rules.StepRule;
 import dev.ordeal.checkers.internal.rules.SweepRule;
 import dev.ordeal.checkers.internal.timeline.EmptiedMounts;
-import dev.ordeal.checkers.vocabulary.ImportTraits;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.history.History;
-import dev.ordeal.history.formats.Mapping;
+import dev.ordeal.history.formats.internal.Mapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,7 +162,7 @@ public final class Judge {
         isUndecided ? Validity.UNKNOWN : Validity.INVALID,
         proved,
         isUndecided ? gaps.getFirst().text() : found.reason(),
-        new Evidence(Map.of(), Map.of(), missing, List.of(), gaps).and(found.evidence()),
+        new Evidence(Map.of(), Map.of(), missing, List.of(), gaps, Map.of(), List.of()).and(found.evidence()),
         found.stats(),
         parts,
         counts);

@@ -5,7 +5,7 @@ import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Gap.Category;
 import dev.ordeal.checkers.Gap.Cause;
-import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.internal.timeline.TriggersOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.catalogue.AnomalyTrait;

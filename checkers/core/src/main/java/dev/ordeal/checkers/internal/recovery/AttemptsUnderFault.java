@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.internal.recovery;
 
-import dev.ordeal.checkers.Availability.Sequel;
-import dev.ordeal.checkers.Availability.Spell;
-import dev.ordeal.checkers.Availability.Tries;
+import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
+import dev.ordeal.checkers.internal.recovery.Availability.Spell;
+import dev.ordeal.checkers.internal.recovery.Availability.Tries;
 import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.history.History;

@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.internal.recovery;
 
-import dev.ordeal.checkers.Availability;
-import dev.ordeal.checkers.Availability.Sequel;
+import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultWindows;

@@ -167,7 +167,7 @@ public final class RecoveryMeter {
         throughput.window(),
         outages.longest(),
         faults,
-        kinds);
+        kinds, Map.of());
   }
 
   private OfKind ofKind(String kind, List<Healed> all) {

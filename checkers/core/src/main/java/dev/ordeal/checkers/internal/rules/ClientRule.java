@@ -10,7 +10,7 @@ import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.facts.UnsentCalls;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.BitSet;

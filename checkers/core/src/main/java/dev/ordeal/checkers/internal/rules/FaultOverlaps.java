@@ -5,7 +5,7 @@ import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.KindRecord;
 import dev.ordeal.checkers.timeline.FaultTrait;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -184,7 +184,7 @@ final class FaultTallies {
   private FaultTally probed(KindRecord kind) {
     List<AppliedFault> confirmed = kind.confirmed();
     return new FaultTally(
-        kind.applied().size(), confirmed.size(), healed(kind), inFlight(confirmed));
+        kind.applied().size(), confirmed.size(), healed(kind), inFlight(confirmed), List.of());
   }
 
   private FaultTally unprobed(KindRecord kind) {

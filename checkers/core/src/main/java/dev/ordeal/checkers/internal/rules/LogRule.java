@@ -9,7 +9,7 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.events.LogReport;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.DamagedNodes;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dev.ordeal.checkers.internal.rules;
 
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
-import dev.ordeal.checkers.vocabulary.VocabularySignatures;
+import dev.ordeal.checkers.vocabulary.internal.VocabularySignatures;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import dev.ordeal.history.formats.Assumption;
-import dev.ordeal.history.formats.Signatures;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.Assumption;
+import dev.ordeal.history.formats.internal.Signatures;
+import dev.ordeal.history.formats.internal.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Translations;
 import dev.ordeal.history.formats.internal.mapping.Words;
 import java.util.ArrayList;

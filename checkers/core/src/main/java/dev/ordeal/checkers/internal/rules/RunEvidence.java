@@ -7,8 +7,8 @@ import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Obligation.Kind;
-import dev.ordeal.checkers.SuspiciousEndings;
-import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.internal.endings.SuspiciousEndings;
+import dev.ordeal.checkers.internal.timeline.TriggersOf;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.facts.RunFacts;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -107,7 +107,7 @@ public final class RunEvidence {
               + String.join(", ", roles.others())
               + ".");
     }
-    return new Evidence(tallies, faults.all(), List.of(), notes)
+    return new Evidence(tallies, faults.all(), List.of(), notes, List.of(), Map.of(), List.of())
         .and(FaultNotes.of(timeline))
         .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
         .and(Evidence.missing(gaps));

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.internal.rules;
 
 import dev.ordeal.checkers.vocabulary.Vocabulary;
-import dev.ordeal.checkers.vocabulary.VocabularySignatures;
+import dev.ordeal.checkers.vocabulary.internal.VocabularySignatures;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.mapping.Words;

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.internal.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.events.RunEvent.Agenda;

@@ -76,7 +76,7 @@ class UntestedTest {
     var faults = new HashMap<String, Evidence.FaultTally>();
     for (String kind : new TreeSet<>(FaultTraits.kinds())) {
       int confirmed = random.nextInt(2);
-      faults.put(kind, new Evidence.FaultTally(1, confirmed, 1, 1));
+      faults.put(kind, new Evidence.FaultTally(1, confirmed, 1, 1, List.of()));
       measured.add("FAULT " + kind);
       tested.addAll(confirmed > 0 ? List.of("FAULT " + kind) : List.of());
     }

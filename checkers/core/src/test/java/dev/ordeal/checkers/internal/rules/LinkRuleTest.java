@@ -257,16 +257,6 @@ class LinkRuleTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0, ''", "9, link-unmeasured:app->queue"})
-  void the_direct_connections_of_format_6_do_not_pass(long strays, String expected) {
-    var stored = Map.of("from", "app", "to", "queue", "requests", 100L, "strays", strays);
-    var facts = LinkFacts.in(RecordedFacts.NONE.with("links", Map.of("uses", List.of(stored))));
-
-    assertThat(codes("\"app->queue\" {queue [app]}", facts.orElseThrow().uses().get(0)))
-        .isEqualTo(expected);
-  }
-
-  @ParameterizedTest
   @CsvSource({"true, queue, true", "true, db, false", "false, queue, false"})
   void a_plan_for_dependencies_needs_their_http_declared(
       boolean hasAgenda, String service, boolean isUnplanned) {

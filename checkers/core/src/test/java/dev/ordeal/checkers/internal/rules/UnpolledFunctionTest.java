@@ -2,7 +2,7 @@ package dev.ordeal.checkers.internal.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.EvidenceOf;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;

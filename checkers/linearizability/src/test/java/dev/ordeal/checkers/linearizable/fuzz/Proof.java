@@ -5,7 +5,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.linearizable.Linearizable;
-import dev.ordeal.checkers.linearizable.LinearizationVerifier;
+import dev.ordeal.checkers.linearizable.internal.LinearizationVerifier;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.List;

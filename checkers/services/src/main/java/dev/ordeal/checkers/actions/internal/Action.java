@@ -2,7 +2,7 @@ package dev.ordeal.checkers.actions.internal;
 
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.List;
 import java.util.Optional;

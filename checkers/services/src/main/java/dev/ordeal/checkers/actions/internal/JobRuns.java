@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.actions.internal;
 
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.math.BigDecimal;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.logs.internal;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.Comparator;

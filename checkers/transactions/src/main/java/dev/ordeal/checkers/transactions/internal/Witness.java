@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.internal.timeline.TriggersOf;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;

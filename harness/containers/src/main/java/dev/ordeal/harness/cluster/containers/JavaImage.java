@@ -52,15 +52,6 @@ public record JavaImage(
     options = List.copyOf(options);
   }
 
-  /** Creates the definition of an image whose containers name the main class. */
-  public JavaImage(
-      List<Path> classPath,
-      SortedSet<String> modules,
-      Optional<String> base,
-      List<String> options) {
-    this(classPath, modules, base, options, Optional.empty());
-  }
-
   /**
    * Returns an image that runs a main class from the class path of this JVM. As in a deployment,
    * test classes are left out, unless the main class is one of them. The runtime has all modules of
@@ -102,7 +93,7 @@ public record JavaImage(
    */
   public static JavaImage of(List<Path> classPath) {
     var defaults = JavaImageBuilder.of(classPath);
-    return new JavaImage(classPath, defaults.modules(), defaults.base(), defaults.options());
+    return new JavaImage(classPath, defaults.modules(), defaults.base(), defaults.options(), Optional.empty());
   }
 
   /**

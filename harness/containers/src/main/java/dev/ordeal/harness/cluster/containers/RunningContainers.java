@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.containers.internal.AdoptedContainers;
 import dev.ordeal.harness.cluster.running.RunningBackend;
-import dev.ordeal.harness.cluster.running.RunningRunner;
+import dev.ordeal.harness.cluster.running.internal.RunningRunner;
 import java.util.List;
 import java.util.function.Supplier;
 import org.testcontainers.containers.ContainerState;

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,6 +170,6 @@ class ContainerBackendIT {
         place.name(),
         new dev.ordeal.harness.cluster.HostPort("127.0.0.1", 7002),
         place.peers(),
-        place.data());
+        place.data(), new TreeMap<>(), List.of(), List.of(), Optional.empty());
   }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.containers;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.disabled;
 import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
+import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.results.internal.environment.Setting;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Inherited;
@@ -32,7 +33,7 @@ public @interface NeedsEngine {
       if (Setting.CONTAINERS.find().filter("off"::equals).isPresent()) {
         return disabled(Setting.CONTAINERS.property() + " is off");
       }
-      return ContainerEngine.problem()
+      return Engine.problem()
           .map(ConditionEvaluationResult::disabled)
           .orElse(enabled("a container engine is available"));
     }

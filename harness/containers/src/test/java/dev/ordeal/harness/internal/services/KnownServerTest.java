@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.services;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Question;
-import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.cluster.processes.internal.ProcessRunner;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.links.LinkLayout;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.client.Outcomes;
-import dev.ordeal.harness.client.ThrownText;
+import dev.ordeal.harness.client.internal.ThrownText;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.io.IOException;

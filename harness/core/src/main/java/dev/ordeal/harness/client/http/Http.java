@@ -12,7 +12,6 @@ import java.util.Base64;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 
 /**
  * An immutable builder of clients for an HTTP service. The clients classify each operation as
@@ -180,7 +179,6 @@ public final class Http {
   }
 
   /** Returns a session for a scheme and an authority. Public only for observers. */
-  @API(status = API.Status.INTERNAL)
   public HttpSession at(String origin, Optional<HttpClient> client) {
     var own = settings.auxiliary(AUXILIARY_TIMEOUT);
     return new HttpSession(

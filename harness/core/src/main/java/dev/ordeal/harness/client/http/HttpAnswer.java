@@ -7,7 +7,6 @@ import java.net.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** The response to an {@link HttpCall}. */
@@ -102,7 +101,6 @@ public final class HttpAnswer {
    * Returns the {@link #value}, with a {@code BigDecimal} wherever a double would lose digits.
    * Public only for observers.
    */
-  @API(status = API.Status.INTERNAL)
   public @Nullable Object exactValue() {
     wasInspected = true;
     return isMissingData() || body.isBlank()

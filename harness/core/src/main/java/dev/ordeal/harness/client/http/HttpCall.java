@@ -20,7 +20,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,7 +103,6 @@ public final class HttpCall {
   }
 
   /** Sets a request header unless it has a value. Public only for observers. */
-  @API(status = API.Status.INTERNAL)
   public HttpCall defaultHeader(String name, String value) {
     return headers.containsKey(name) ? this : header(name, value);
   }
@@ -123,7 +121,6 @@ public final class HttpCall {
    * Replaces a random idempotency key by one that all calls with this identity share. Public only
    * for the workloads that repeat requests.
    */
-  @API(status = API.Status.INTERNAL)
   public HttpCall identifiedAs(String identity) {
     return hasRandomKey
         ? idempotencyKey(
@@ -132,7 +129,6 @@ public final class HttpCall {
   }
 
   /** Returns the path, the query and the body. Public only for the witnesses of workloads. */
-  @API(status = API.Status.INTERNAL)
   public String payload() {
     return uri.getPath() + "?" + Objects.toString(uri.getQuery(), "") + " " + content;
   }
@@ -141,7 +137,6 @@ public final class HttpCall {
    * Returns whether an earlier attempt of this operation was indeterminate. Public only for the
    * workloads that count requests.
    */
-  @API(status = API.Status.INTERNAL)
   public boolean wasRetried() {
     return session.log().hasIndeterminateAttempt();
   }

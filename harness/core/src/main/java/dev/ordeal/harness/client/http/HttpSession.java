@@ -1,13 +1,12 @@
 package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.internal.BackgroundThread;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
-import org.apiguardian.api.API;
 
 /**
  * Creates the HTTP requests of one process to its node. A path must start with a slash and be
@@ -130,7 +129,6 @@ public final class HttpSession {
    * Makes the next request log in again, and returns whether there is a login. Public only for
    * observers.
    */
-  @API(status = API.Status.INTERNAL)
   public boolean discardLogin() {
     settings.login().ifPresent(login -> login.discard(this));
     return settings.login().isPresent();

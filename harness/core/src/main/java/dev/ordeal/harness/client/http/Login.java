@@ -2,8 +2,8 @@ package dev.ordeal.harness.client.http;
 
 import dev.ordeal.harness.client.ErrorCodes;
 import dev.ordeal.harness.client.RpcException;
-import dev.ordeal.harness.client.ThrownText;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.client.internal.ThrownText;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.Op;
 import java.util.HashSet;

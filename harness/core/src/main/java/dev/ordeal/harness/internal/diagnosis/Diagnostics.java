@@ -7,7 +7,7 @@ import dev.ordeal.harness.internal.supervision.JvmThreads;
 import dev.ordeal.results.internal.contents.DiagnosisFiles;
 import dev.ordeal.results.internal.environment.Daemons;
 import dev.ordeal.results.internal.secrets.Secrets;
-import dev.ordeal.results.run.Json;
+import dev.ordeal.results.run.internal.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

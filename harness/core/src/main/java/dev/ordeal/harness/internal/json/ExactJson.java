@@ -6,7 +6,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
 import dev.ordeal.history.PlainData;
-import dev.ordeal.history.StrictJson;
+import dev.ordeal.history.internal.StrictJson;
 import java.io.IOException;
 import java.lang.reflect.Array;
 import java.lang.reflect.RecordComponent;

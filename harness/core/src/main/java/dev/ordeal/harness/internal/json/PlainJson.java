@@ -5,7 +5,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import com.google.gson.stream.JsonToken;
 import dev.ordeal.history.PlainData;
-import dev.ordeal.history.StrictJson;
+import dev.ordeal.history.internal.StrictJson;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.run.execute.Execution;
 import dev.ordeal.harness.internal.run.store.RunOutput;
 import dev.ordeal.results.Deadlines;
-import dev.ordeal.results.StoredFacts;
+import dev.ordeal.results.internal.store.StoredFacts;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.internal.recheck.Recheck;

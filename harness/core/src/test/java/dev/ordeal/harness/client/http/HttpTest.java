@@ -20,7 +20,7 @@ import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.client.Rpc;
 import dev.ordeal.harness.client.http.ScriptedServer.Reaction;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.interpreter.ClientContractException;
 import dev.ordeal.history.Op;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

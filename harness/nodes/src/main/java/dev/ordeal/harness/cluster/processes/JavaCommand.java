@@ -2,6 +2,8 @@ package dev.ordeal.harness.cluster.processes;
 
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.processes.internal.ClassArchive;
+import dev.ordeal.harness.cluster.processes.internal.ClassArchiveTraining;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
 import dev.ordeal.harness.internal.classpath.ExecutableJar;
@@ -145,8 +147,11 @@ public record JavaCommand(
     return apply(place, any -> Map.of());
   }
 
-  /** Returns the command line of a node whose environment the archive's training run needs too. */
-  List<String> apply(
+  /** Returns the command line of a node whose environment the archive's training run needs too. 
+ *
+ * @hidden
+ */
+  public List<String> apply(
       NodePlace place, Function<? super NodePlace, ? extends Map<String, String>> environment) {
     var example = new ClassArchiveTraining.Example(place, environment);
     var jar = ExecutableJar.running(mainClass, ClassPathEntries.of(classPath));

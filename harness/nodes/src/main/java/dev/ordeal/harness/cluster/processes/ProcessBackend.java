@@ -9,6 +9,7 @@ import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.ReadyCheck;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.processes.internal.ProcessRunner;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.nodes.NodeSettings.Option;

@@ -104,7 +104,8 @@ public final class SshHosts {
     return new SshHosts(settings.withInstall(script));
   }
 
-  HostSettings settings() {
+/** @hidden */
+  public HostSettings settings() {
     return settings;
   }
 

@@ -8,6 +8,7 @@ import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.ReadyCheck;
 import dev.ordeal.harness.cluster.Site;
+import dev.ordeal.harness.cluster.running.internal.RunningRunner;
 import dev.ordeal.harness.internal.nodes.HttpQuestion;
 import dev.ordeal.harness.internal.nodes.NodeSettings;
 import dev.ordeal.harness.internal.services.ServiceCluster;

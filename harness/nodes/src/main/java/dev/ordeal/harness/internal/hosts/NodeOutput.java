@@ -5,7 +5,7 @@ import dev.ordeal.harness.internal.nodes.NodeLog;
 import dev.ordeal.harness.internal.nodes.Terminal;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.results.internal.environment.Daemons;
-import dev.ordeal.results.run.NodeLines;
+import dev.ordeal.results.run.internal.NodeLines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -14,11 +14,6 @@ public record ControlAddress(HostPort server, String prefix) {
     return new ControlAddress(server, "/" + secret.text());
   }
 
-  /** Returns the address of an API that anyone can use. */
-  public static ControlAddress open(HostPort server) {
-    return new ControlAddress(server, "");
-  }
-
   /** Returns the server's address, without the secret. */
   @Override
   public String toString() {

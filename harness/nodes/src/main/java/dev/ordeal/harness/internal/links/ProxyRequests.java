@@ -111,8 +111,7 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         row.get("count").getAsLong(),
         texts(row, "tables"),
         row.get("unreadable").getAsString(),
-        row.get("follows_write").getAsBoolean(),
-        texts(row, "former_names"));
+        row.get("follows_write").getAsBoolean());
   }
 
   private static List<String> texts(JsonObject object, String key) {
@@ -148,8 +147,7 @@ public final class ProxyRequests implements LinkRequests, LeftoverConnections {
         one.count() + other.count(),
         union(one.tables(), other.tables()),
         one.unreadable().isEmpty() ? other.unreadable() : one.unreadable(),
-        one.alwaysFollowsWrite() && other.alwaysFollowsWrite(),
-        union(one.formerNames(), other.formerNames()));
+        one.alwaysFollowsWrite() && other.alwaysFollowsWrite());
   }
 
   private static List<String> union(List<String> some, List<String> others) {

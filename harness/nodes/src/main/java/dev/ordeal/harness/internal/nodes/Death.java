@@ -1,6 +1,6 @@
 package dev.ordeal.harness.internal.nodes;
 
-import dev.ordeal.harness.cluster.LastWords;
+import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.results.internal.secrets.Secrets;
 import java.time.Instant;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.ordeal.harness.cluster.processes.internal.PosixSignals;
 import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.testing.TestHosts;
 import java.io.IOException;

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -171,6 +172,6 @@ class JavaCommandTest {
   }
 
   private static NodePlace place() {
-    return new NodePlace("n1", new HostPort("127.0.0.1", 1), new TreeMap<>(), "data");
+    return new NodePlace("n1", new HostPort("127.0.0.1", 1), new TreeMap<>(), "data", new TreeMap<>(), List.of(), List.of(), Optional.empty());
   }
 }

@@ -14,6 +14,8 @@ import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.ReusedCluster;
+import dev.ordeal.harness.cluster.processes.internal.NodeNetwork;
+import dev.ordeal.harness.cluster.processes.internal.PacketSupport;
 import dev.ordeal.harness.internal.packets.PacketNetwork;
 import dev.ordeal.harness.internal.packets.ShellProbe;
 import dev.ordeal.harness.internal.platform.Platform;

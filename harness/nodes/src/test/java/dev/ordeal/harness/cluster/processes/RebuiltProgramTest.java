@@ -2,6 +2,8 @@ package dev.ordeal.harness.cluster.processes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.harness.cluster.processes.internal.ClassPath;
+import dev.ordeal.harness.cluster.processes.internal.RecordedArchive;
 import dev.ordeal.harness.internal.services.LaunchSteps;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

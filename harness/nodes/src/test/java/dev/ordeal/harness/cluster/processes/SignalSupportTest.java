@@ -3,6 +3,7 @@ package dev.ordeal.harness.cluster.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.cluster.Processes.Deed;
+import dev.ordeal.harness.cluster.processes.internal.PosixSignals;
 import dev.ordeal.harness.internal.platform.Platform;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

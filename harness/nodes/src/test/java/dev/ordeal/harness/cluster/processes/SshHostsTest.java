@@ -32,7 +32,7 @@ import dev.ordeal.harness.cluster.internal.capabilities.WholeLogs;
 import dev.ordeal.harness.internal.packets.Shell;
 import dev.ordeal.harness.internal.supervision.DataArchiving;
 import dev.ordeal.results.internal.contents.DataArchives;
-import dev.ordeal.results.run.NodeLines;
+import dev.ordeal.results.run.internal.NodeLines;
 import dev.ordeal.testing.TestHosts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,7 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.ReusedCluster;
+import dev.ordeal.harness.cluster.processes.internal.PacketSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

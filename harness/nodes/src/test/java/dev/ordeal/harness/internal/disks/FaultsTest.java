@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.ordeal.harness.cluster.DiskEvidence;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.interpreter.FakeNode;
+import dev.ordeal.harness.internal.interpreter.FakeNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

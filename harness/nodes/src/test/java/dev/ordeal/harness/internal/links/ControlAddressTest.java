@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
-import dev.ordeal.toxiproxy.http.HttpServer;
+import dev.ordeal.toxiproxy.internal.http.HttpServer;
 import dev.ordeal.toxiproxy.internal.access.Secret;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
@@ -48,7 +48,7 @@ class ControlAddressTest {
         .hasMessageStartingWith("/proxies/none responded with status 404");
 
     for (var other :
-        List.of(ControlAddress.open(at), ControlAddress.guarded(at, Secret.random()))) {
+        List.of(new ControlAddress(at, ""), ControlAddress.guarded(at, Secret.random()))) {
       try (var control = new ControlApi(other, TIMEOUT)) {
         assertThatThrownBy(control.client()::reset).hasMessageContaining("403");
       }

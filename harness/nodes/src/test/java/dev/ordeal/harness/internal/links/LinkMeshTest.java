@@ -76,7 +76,7 @@ class LinkMeshTest {
 
   @Test
   void faults_of_connections_need_the_proxy_server_of_ordeal() {
-    var objection = mesh.objection(link("n1", "n2").links(), new Network.Disturbance.Silencing());
+    var objection = mesh.objection(link("n1", "n2").links(), new Network.Disturbance.Silencing(false));
     if (jointly()) {
       assertThat(objection).isEmpty();
     } else {
@@ -85,7 +85,7 @@ class LinkMeshTest {
   }
 
   private ControlAddress control() {
-    return ControlAddress.open(new HostPort("127.0.0.1", server.port()));
+    return new ControlAddress(new HostPort("127.0.0.1", server.port()), "");
   }
 
   private LinkLayout layout() {
@@ -365,7 +365,7 @@ class LinkMeshTest {
   @Test
   void a_server_that_hangs_is_named_instead_of_waited_for() throws Exception {
     try (var silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
-      var control = ControlAddress.open(new HostPort("127.0.0.1", silent.getLocalPort()));
+      var control = new ControlAddress(new HostPort("127.0.0.1", silent.getLocalPort()), "");
       assertThatThrownBy(
               () -> LinkMesh.open(control, NODES, layout(), Duration.ofMillis(200), true))
           .isInstanceOf(SetupFailure.class)

@@ -52,7 +52,7 @@ class TcpProbesTest {
     var layout = new LoopbackLayout(to -> echo.listen());
     mesh =
         LinkMesh.open(
-            ControlAddress.open(new HostPort("127.0.0.1", server.port())),
+            new ControlAddress(new HostPort("127.0.0.1", server.port()), ""),
             List.of("n1", "n2"),
             layout);
   }

@@ -2,7 +2,7 @@ package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.checkers.internal.events.NodeCrash;
 import dev.ordeal.harness.client.Rpc;
-import dev.ordeal.harness.cluster.LastWords;
+import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.services;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.SetupFailure;
-import dev.ordeal.harness.cluster.running.RunningRunner;
+import dev.ordeal.harness.cluster.running.internal.RunningRunner;
 import dev.ordeal.harness.internal.services.ClusterParts;
 import dev.ordeal.harness.internal.services.LinkServer;
 import dev.ordeal.harness.internal.services.StandingLink;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.cluster.services;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
-import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.cluster.processes.internal.ProcessRunner;
 import dev.ordeal.harness.internal.classpath.ClassPathEntries;
 import dev.ordeal.harness.internal.classpath.ClassPathWords;
 import dev.ordeal.harness.internal.classpath.HelperJvm;

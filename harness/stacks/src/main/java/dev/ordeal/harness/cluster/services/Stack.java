@@ -4,7 +4,7 @@ import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.cluster.Site;
-import dev.ordeal.harness.cluster.processes.ProcessRunner;
+import dev.ordeal.harness.cluster.processes.internal.ProcessRunner;
 import dev.ordeal.harness.cluster.processes.SshHosts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerRunner;
 import dev.ordeal.harness.internal.hosts.HostSettings;

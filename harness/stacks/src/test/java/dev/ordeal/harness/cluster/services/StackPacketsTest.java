@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.harness.cluster.containers.NeedsEngine;
-import dev.ordeal.harness.cluster.processes.PacketSupport;
+import dev.ordeal.harness.cluster.processes.internal.PacketSupport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -12,7 +12,7 @@ import dev.ordeal.checkers.internal.events.IoMeasure;
 import dev.ordeal.checkers.internal.events.IoMeasure.Kind;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints.Point;
 import dev.ordeal.harness.cluster.processes.JavaCommand;
-import dev.ordeal.harness.cluster.processes.PacketSupport;
+import dev.ordeal.harness.cluster.processes.internal.PacketSupport;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;

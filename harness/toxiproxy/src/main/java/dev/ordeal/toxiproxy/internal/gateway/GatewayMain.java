@@ -1,7 +1,7 @@
 package dev.ordeal.toxiproxy.internal.gateway;
 
 import dev.ordeal.toxiproxy.ToxiproxyServer;
-import dev.ordeal.toxiproxy.http.HttpServer;
+import dev.ordeal.toxiproxy.internal.http.HttpServer;
 import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.security.Security;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import org.apiguardian.api.API;
 
 /**
  * The program that runs a {@link Gateway}: in a proxy container, with a proxy server behind it, or

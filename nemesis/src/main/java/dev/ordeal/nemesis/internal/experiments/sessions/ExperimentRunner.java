@@ -39,7 +39,7 @@ import dev.ordeal.nemesis.internal.experiments.planner.Selection;
 import dev.ordeal.nemesis.internal.experiments.planner.Session;
 import dev.ordeal.nemesis.internal.experiments.steps.Dispatcher;
 import dev.ordeal.nemesis.internal.experiments.steps.ReactionTimes;
-import dev.ordeal.results.ExperimentFolder;
+import dev.ordeal.results.internal.store.ExperimentFolder;
 import dev.ordeal.results.internal.environment.Daemons;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.run.Conclusion;

@@ -39,7 +39,7 @@ import dev.ordeal.nemesis.internal.experiments.steps.Assignment;
 import dev.ordeal.nemesis.internal.experiments.steps.CheckOverheadMeter;
 import dev.ordeal.nemesis.internal.experiments.steps.Dispatcher;
 import dev.ordeal.nemesis.internal.experiments.steps.ScheduledList;
-import dev.ordeal.results.ExperimentFolder;
+import dev.ordeal.results.internal.store.ExperimentFolder;
 import dev.ordeal.results.RunFolder;
 import java.time.Duration;
 import java.time.Instant;

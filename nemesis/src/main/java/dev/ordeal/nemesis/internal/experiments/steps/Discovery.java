@@ -103,15 +103,6 @@ final class Discovery {
     return cluster.capability(LinkRequests.class).map(LinkRequests::seen).orElse(List.of());
   }
 
-  /** Returns the names that earlier releases gave each request, by its current name. */
-  Map<String, List<String>> formerNames() {
-    return seen().stream()
-        .collect(
-            Collectors.groupingBy(
-                LinkRequests.Request::name,
-                Collectors.flatMapping(one -> one.formerNames().stream(), Collectors.toList())));
-  }
-
   private String service(String node) {
     return stack.of(node).map(Member::name).orElse(node);
   }

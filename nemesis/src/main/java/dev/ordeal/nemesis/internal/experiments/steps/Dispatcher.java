@@ -3,7 +3,6 @@ package dev.ordeal.nemesis.internal.experiments.steps;
 import dev.ordeal.nemesis.internal.experiments.catalogue.Procedure;
 import dev.ordeal.nemesis.internal.experiments.planner.CheckOverhead;
 import dev.ordeal.nemesis.internal.experiments.planner.Experiment;
-import dev.ordeal.nemesis.internal.experiments.planner.FormerNames;
 import dev.ordeal.nemesis.internal.experiments.planner.Group;
 import dev.ordeal.nemesis.internal.experiments.planner.Planner;
 import dev.ordeal.nemesis.internal.experiments.planner.Progress;
@@ -25,7 +24,6 @@ import java.util.function.UnaryOperator;
  * one at a time. It decides nothing itself. Thread-safe.
  */
 public final class Dispatcher {
-  private final Selection given;
   private final ReactionTimes reactionTimes;
   private final Map<String, Procedure> procedures = new ConcurrentHashMap<>();
   private final Map<String, Experiment> initial = new LinkedHashMap<>();
@@ -34,7 +32,6 @@ public final class Dispatcher {
 
   /** Begins a run, without a list. */
   public Dispatcher(Selection selection, ReactionTimes reactionTimes) {
-    this.given = selection;
     this.reactionTimes = reactionTimes;
     planner = new Planner(new SelectedList(List.of(), List.of(), selection), Progress.NONE);
   }
@@ -62,11 +59,6 @@ public final class Dispatcher {
     return Objects.requireNonNull(procedures.get(one.name()));
   }
 
-  /** Lets the trial's patterns match what the baseline has found so far. */
-  synchronized void translate(FormerNames names) {
-    select(names.translate(given));
-  }
-
   /**
    * Adds experiments to the list, or replaces those of the same names.
    *
@@ -81,14 +73,10 @@ public final class Dispatcher {
       hasChanged |= !one.equals(part.put(one.name(), one));
     }
     if (hasChanged) {
-      select(selection());
+      var list =
+          new SelectedList(List.copyOf(initial.values()), List.copyOf(later.values()), selection());
+      planner = new Planner(list, planner.progress());
     }
-  }
-
-  private void select(Selection selection) {
-    var list =
-        new SelectedList(List.copyOf(initial.values()), List.copyOf(later.values()), selection);
-    planner = new Planner(list, planner.progress());
   }
 
   /** Records a change of the progress. */

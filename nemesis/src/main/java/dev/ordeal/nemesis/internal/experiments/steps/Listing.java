@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.internal.experiments.catalogue.StackExperiments;
 import dev.ordeal.nemesis.internal.experiments.planner.Experiment;
 import dev.ordeal.nemesis.internal.experiments.planner.Experiment.Repair;
 import dev.ordeal.nemesis.internal.experiments.planner.Experiment.Trait;
-import dev.ordeal.nemesis.internal.experiments.planner.FormerNames;
 import dev.ordeal.nemesis.internal.experiments.planner.Selection;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +76,6 @@ final class Listing {
    */
   boolean suffices(long now, boolean isSettled, Duration elapsed) {
     var found = assignment.describe(list(now));
-    dispatcher.translate(FormerNames.of(found, discovery.formerNames()));
     Selection selection = dispatcher.selection();
     boolean isSearching =
         selection.isMissingFrom(found)

@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.internal.diagnosis;
 
 import dev.ordeal.checkers.models.FencedLock;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

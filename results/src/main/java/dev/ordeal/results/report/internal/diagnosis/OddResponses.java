@@ -2,11 +2,11 @@ package dev.ordeal.results.report.internal.diagnosis;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.actions.internal.ResponseShape;
-import dev.ordeal.checkers.anomalies.AnomalyKind;
+import dev.ordeal.checkers.anomalies.internal.AnomalyKind;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -4,7 +4,7 @@ import dev.ordeal.checkers.Cycle.Reason;
 import dev.ordeal.checkers.Cycle.Step;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

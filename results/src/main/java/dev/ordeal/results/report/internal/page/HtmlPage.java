@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.internal.page;
 
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.text.Screen;
-import dev.ordeal.results.run.Json;
+import dev.ordeal.results.run.internal.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -5,7 +5,7 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.text.Screen;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

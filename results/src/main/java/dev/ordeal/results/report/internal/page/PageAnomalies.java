@@ -2,15 +2,15 @@ package dev.ordeal.results.report.internal.page;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Cycle;
-import dev.ordeal.checkers.anomalies.AnomalyKind;
-import dev.ordeal.checkers.anomalies.AnomalyTable;
+import dev.ordeal.checkers.anomalies.internal.AnomalyKind;
+import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.events.Observers;
 import dev.ordeal.checkers.internal.judge.Suspects;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
 import dev.ordeal.results.internal.contents.PrintedOps;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.LossSuspects;
 import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.diagnosis.WitnessCycle;

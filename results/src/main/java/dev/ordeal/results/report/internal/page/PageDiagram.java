@@ -2,7 +2,7 @@ package dev.ordeal.results.report.internal.page;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.results.run.CorruptRunException;
-import dev.ordeal.results.run.Diagram;
+import dev.ordeal.results.run.internal.Diagram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

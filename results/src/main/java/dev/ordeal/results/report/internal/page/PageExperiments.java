@@ -14,7 +14,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.results.internal.experiments.ExperimentRun;
 import dev.ordeal.results.internal.experiments.SessionRun;
 import dev.ordeal.results.report.PagePart;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.OddResponses;
 import dev.ordeal.results.report.internal.text.ActiveFaults;
 import dev.ordeal.results.report.internal.text.FailureGroup;

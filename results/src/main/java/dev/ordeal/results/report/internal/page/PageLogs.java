@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.internal.page;
 
-import dev.ordeal.results.report.ValueText;
-import dev.ordeal.results.run.NodeLines;
-import dev.ordeal.results.run.NodeLines.Line;
+import dev.ordeal.results.report.internal.ValueText;
+import dev.ordeal.results.run.internal.NodeLines;
+import dev.ordeal.results.run.internal.NodeLines.Line;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.ordeal.results.report.internal.page;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checkers;
-import dev.ordeal.checkers.services.LostWrites;
+import dev.ordeal.checkers.services.internal.LostWrites;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.text.OpLines;
 import java.util.ArrayList;
 import java.util.List;

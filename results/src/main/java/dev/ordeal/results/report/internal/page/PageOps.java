@@ -4,7 +4,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.History.Pair;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.HeldValues.Held;
 import dev.ordeal.results.report.internal.diagnosis.OpValues;
 import dev.ordeal.results.report.internal.diagnosis.TouchedKeys;

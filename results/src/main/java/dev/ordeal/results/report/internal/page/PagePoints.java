@@ -6,7 +6,7 @@ import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.PointTable;
 import dev.ordeal.checkers.internal.timeline.PointTable.Row;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.text.PointText;
 import dev.ordeal.results.report.internal.text.Suspect;
 import java.util.Comparator;

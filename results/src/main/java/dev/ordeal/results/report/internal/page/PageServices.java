@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.internal.page;
 
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import dev.ordeal.results.run.RunInfo.ServiceInfo;
 import java.util.ArrayList;

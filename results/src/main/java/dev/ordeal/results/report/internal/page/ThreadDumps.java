@@ -1,6 +1,6 @@
 package dev.ordeal.results.report.internal.page;
 
-import dev.ordeal.results.run.NodeLines.Line;
+import dev.ordeal.results.run.internal.NodeLines.Line;
 import java.util.HashMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;

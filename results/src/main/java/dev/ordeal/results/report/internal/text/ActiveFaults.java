@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.TriggersOf;
+import dev.ordeal.checkers.internal.timeline.TriggersOf;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FailedAssertion;
 import dev.ordeal.checkers.internal.events.RunEvent.AllHealed;
@@ -12,7 +12,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.LossSuspects;
 import java.util.ArrayList;
 import java.util.Comparator;

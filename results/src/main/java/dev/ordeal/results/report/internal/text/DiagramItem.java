@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.results.internal.contents.Trace.Message;
-import dev.ordeal.results.run.Diagram.Kind;
+import dev.ordeal.results.run.internal.Diagram.Kind;
 import java.util.Comparator;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.PointTable;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.Episode;
 import java.time.Duration;
 import java.util.List;

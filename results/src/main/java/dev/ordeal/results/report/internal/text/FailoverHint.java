@@ -7,7 +7,7 @@ import dev.ordeal.checkers.internal.events.RunEvent;
 import dev.ordeal.checkers.internal.experiments.Goals;
 import dev.ordeal.checkers.internal.judge.Blame;
 import dev.ordeal.history.History;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

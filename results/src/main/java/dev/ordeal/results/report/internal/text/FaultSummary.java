@@ -12,7 +12,7 @@ import dev.ordeal.checkers.internal.timeline.FailedStep;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.KindRecord;
 import dev.ordeal.history.History;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.run.RunInfo;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.ordeal.results.report.internal.text;
 
-import dev.ordeal.results.run.NodeLines;
+import dev.ordeal.results.run.internal.NodeLines;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -8,7 +8,7 @@ import dev.ordeal.checkers.internal.events.ProbeReason;
 import dev.ordeal.checkers.internal.events.RunEvent.NodeReport;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.history.Op;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

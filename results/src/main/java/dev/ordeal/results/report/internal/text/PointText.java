@@ -3,7 +3,7 @@ package dev.ordeal.results.report.internal.text;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.PointTable;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.Map;
 
 /** The lines of a verdict about the points of JVM nodes. */

@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.results.internal.environment.ShellSyntax;
-import dev.ordeal.results.report.Shell;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.Shell;
+import dev.ordeal.results.report.internal.ValueText;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
-import dev.ordeal.results.report.PhaseText;
-import dev.ordeal.results.report.RecoveryText;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.PhaseText;
+import dev.ordeal.results.report.internal.RecoveryText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.JudgedPart;
+import dev.ordeal.results.run.internal.JudgedPart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

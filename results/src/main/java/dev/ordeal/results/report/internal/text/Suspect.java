@@ -10,7 +10,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.internal.environment.ShellSyntax;
-import dev.ordeal.results.report.ValueText;
+import dev.ordeal.results.report.internal.ValueText;
 import dev.ordeal.results.report.internal.diagnosis.Episode;
 import dev.ordeal.results.report.internal.diagnosis.Onset;
 import dev.ordeal.results.run.RunInfo.ServiceInfo;

@@ -3,7 +3,7 @@ package dev.ordeal.results.report.internal.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package dev.ordeal.results.report.internal.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.results.run.NodeLines.Line;
+import dev.ordeal.results.run.internal.NodeLines.Line;
 import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 

@@ -13,7 +13,7 @@ import dev.ordeal.results.Samples;
 import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import dev.ordeal.results.report.SweepSample;
-import dev.ordeal.results.report.VerdictText;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.ordeal.results.report.internal.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.internal.environment.ShellSyntax;
-import dev.ordeal.results.report.Shell;
+import dev.ordeal.results.report.internal.Shell;
 import org.junit.jupiter.api.Test;
 
 /**

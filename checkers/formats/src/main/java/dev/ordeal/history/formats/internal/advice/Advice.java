@@ -3,9 +3,9 @@ package dev.ordeal.history.formats.internal.advice;
 import static dev.ordeal.history.formats.internal.advice.Proposal.only;
 import static dev.ordeal.history.formats.internal.advice.Sample.values;
 
-import dev.ordeal.history.formats.Mapping;
-import dev.ordeal.history.formats.Signatures;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.Mapping;
+import dev.ordeal.history.formats.internal.Signatures;
+import dev.ordeal.history.formats.internal.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping;
 import dev.ordeal.history.formats.internal.mapping.LogFields;
 import dev.ordeal.history.formats.internal.mapping.Meaning;

@@ -4,7 +4,7 @@ import static dev.ordeal.history.formats.internal.syntax.Tape.ABSENT;
 
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;

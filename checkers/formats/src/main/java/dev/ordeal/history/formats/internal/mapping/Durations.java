@@ -1,6 +1,6 @@
 package dev.ordeal.history.formats.internal.mapping;
 
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;

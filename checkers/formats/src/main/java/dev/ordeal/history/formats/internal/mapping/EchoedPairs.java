@@ -2,9 +2,9 @@ package dev.ordeal.history.formats.internal.mapping;
 
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.Assumption;
-import dev.ordeal.history.formats.Signatures;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.Assumption;
+import dev.ordeal.history.formats.internal.Signatures;
+import dev.ordeal.history.formats.internal.Signatures.Role;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.ordeal.history.formats.internal.mapping;
 
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import java.util.HashSet;

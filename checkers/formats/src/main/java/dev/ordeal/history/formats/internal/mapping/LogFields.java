@@ -3,7 +3,7 @@ package dev.ordeal.history.formats.internal.mapping;
 import static dev.ordeal.history.formats.internal.syntax.Tape.ABSENT;
 
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.Signatures;
+import dev.ordeal.history.formats.internal.Signatures;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,8 +3,8 @@ package dev.ordeal.history.formats.internal.mapping;
 import static dev.ordeal.history.formats.internal.syntax.Tape.ABSENT;
 
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.Mapping;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.Mapping;
+import dev.ordeal.history.formats.internal.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.Words.Outcome;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;

@@ -1,6 +1,6 @@
 package dev.ordeal.history.formats.internal.mapping;
 
-import dev.ordeal.history.ArenaWriter;
+import dev.ordeal.history.internal.ArenaWriter;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;

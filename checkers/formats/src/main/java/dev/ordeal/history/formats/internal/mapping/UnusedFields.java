@@ -3,9 +3,9 @@ package dev.ordeal.history.formats.internal.mapping;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.history.Op.Type;
-import dev.ordeal.history.formats.Mapping;
-import dev.ordeal.history.formats.Signatures;
-import dev.ordeal.history.formats.Signatures.Role;
+import dev.ordeal.history.formats.internal.Mapping;
+import dev.ordeal.history.formats.internal.Signatures;
+import dev.ordeal.history.formats.internal.Signatures.Role;
 import dev.ordeal.history.formats.internal.mapping.FieldMapping.Field;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Tape;

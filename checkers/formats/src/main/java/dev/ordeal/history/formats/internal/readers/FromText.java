@@ -3,7 +3,7 @@ package dev.ordeal.history.formats.internal.readers;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.formats.ImportOptions;
-import dev.ordeal.history.formats.Mapping;
+import dev.ordeal.history.formats.internal.Mapping;
 import dev.ordeal.history.formats.internal.syntax.Utf8Bytes;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package dev.ordeal.history.formats.internal.readers;
 
-import dev.ordeal.history.ArenaWriter;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.ArenaWriter;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.mapping.Clients;
 import dev.ordeal.history.formats.internal.mapping.Importer;

@@ -1,6 +1,6 @@
 package dev.ordeal.history.formats.internal.readers;
 
-import dev.ordeal.history.Delta;
+import dev.ordeal.history.internal.Delta;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;

@@ -1,6 +1,6 @@
 package dev.ordeal.history.formats.internal.syntax;
 
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;

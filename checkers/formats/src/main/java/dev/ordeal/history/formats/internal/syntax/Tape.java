@@ -1,6 +1,6 @@
 package dev.ordeal.history.formats.internal.syntax;
 
-import dev.ordeal.history.ArenaWriter;
+import dev.ordeal.history.internal.ArenaWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

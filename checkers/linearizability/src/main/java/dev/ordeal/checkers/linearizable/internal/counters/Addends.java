@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.counters;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.FlowSubsets;
 import dev.ordeal.checkers.internal.FlowSubsets.Move;
 import dev.ordeal.checkers.internal.Subsets;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.linearizable.internal.counters;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.To;
 import dev.ordeal.checkers.linearizable.internal.problem.Intervals;

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.linearizable.internal.explanation;
 
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.linearizable.internal.problem.SmallProblem;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.ordeal.checkers.linearizable.internal.problem;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Model.To;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 

@@ -8,7 +8,7 @@ import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Undecided;
 import dev.ordeal.checkers.linearizable.internal.problem.Phrases;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;

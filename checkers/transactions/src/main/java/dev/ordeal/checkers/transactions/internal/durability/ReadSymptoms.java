@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.durability;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.transactions.internal.durability.CommittedWrites.Write;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import dev.ordeal.checkers.Cycle.Reason;
 import dev.ordeal.checkers.transactions.internal.Witness;
 import dev.ordeal.checkers.transactions.internal.isolation.DependencyCycle.Step;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import java.util.ArrayList;
 import java.util.HashSet;

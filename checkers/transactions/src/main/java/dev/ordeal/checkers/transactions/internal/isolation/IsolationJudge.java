@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.Budget;
-import dev.ordeal.checkers.Budget.Limit;
+import dev.ordeal.checkers.internal.budget.Budget;
+import dev.ordeal.checkers.internal.budget.Budget.Limit;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.transactions.internal.Witness;
 import dev.ordeal.history.History;

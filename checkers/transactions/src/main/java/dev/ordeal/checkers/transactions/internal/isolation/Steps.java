@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op.Type;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package dev.ordeal.checkers.transactions.internal.isolation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.Budget;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.transactions.internal.isolation.SatSolver.Result;
 import java.util.Arrays;
 import java.util.EnumMap;

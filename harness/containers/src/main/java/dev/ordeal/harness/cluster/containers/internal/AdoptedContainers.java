@@ -7,7 +7,7 @@ import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes.Deed;
 import dev.ordeal.harness.cluster.running.NodeAction;
-import dev.ordeal.harness.cluster.running.RunningRunner;
+import dev.ordeal.harness.cluster.running.internal.RunningRunner;
 import dev.ordeal.harness.internal.containers.engine.Engine;
 import dev.ordeal.harness.internal.containers.links.KeptPorts;
 import dev.ordeal.harness.internal.containers.nodes.ContainerMounts;

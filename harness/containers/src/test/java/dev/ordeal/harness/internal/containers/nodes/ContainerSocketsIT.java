@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -86,7 +87,7 @@ class ContainerSocketsIT {
     var peers = new TreeMap<>(place.peers());
     peers.replace("n1", new HostPort("n1", place.listen().port()));
     return TestNodeCommand.withClass(
-        new NodePlace(place.name(), place.listen(), peers, place.data(), new TreeMap<>()));
+        new NodePlace(place.name(), place.listen(), peers, place.data(), new TreeMap<>(), List.of(), List.of(), Optional.empty()));
   }
 
   /** Copies cat into the only folder on the PATH of a JavaImage. */

@@ -31,7 +31,6 @@ public interface LinkRequests {
    * @param tables the SQL tables to which it wrote, in lower case
    * @param unreadable if it is opaque, the protocol with which its connection began; may be empty
    * @param alwaysFollowsWrite whether each came after a write of its transaction
-   * @param formerNames what earlier releases called it, if that differs
    */
   record Request(
       Link link,
@@ -41,11 +40,10 @@ public interface LinkRequests {
       long count,
       List<String> tables,
       String unreadable,
-      boolean alwaysFollowsWrite,
-      List<String> formerNames) {
+      boolean alwaysFollowsWrite) {
     /** Creates a readable request that writes to no table. */
     public Request(Link link, String name, Role role, boolean hasResponse, long count) {
-      this(link, name, role, hasResponse, count, List.of(), "", false, List.of());
+      this(link, name, role, hasResponse, count, List.of(), "", false);
     }
   }
 

@@ -9,31 +9,6 @@ import java.util.stream.Stream;
 
 /** The waivers of {@code -Dordeal.waive}, for findings that depend on the machine. */
 public final class ConfiguredWaivers {
-  private static final String UNCONFIRMED = Gap.Cause.FAULT_UNCONFIRMED.code() + ":";
-
-  /** The kinds of fault by the names of steps, which findings had up to run format 11. */
-  private static final Map<String, String> STEPS =
-      Map.of(
-          "crash",
-          "kill",
-          "total crash",
-          "kill",
-          "graceful restart",
-          "stop",
-          "pause",
-          "pause",
-          "failover",
-          "failover",
-          "change of address",
-          "failover",
-          "deployment",
-          "deploy",
-          "power loss",
-          "power-loss",
-          "clock jumps",
-          "strobe-clock",
-          "membership change",
-          "leave");
 
   private ConfiguredWaivers() {}
 
@@ -49,16 +24,6 @@ public final class ConfiguredWaivers {
             .map(String::strip)
             .toList();
     configured.forEach(Waivers::requireWaivable);
-    return Stream.concat(own.stream(), configured.stream())
-        .map(ConfiguredWaivers::current)
-        .toList();
-  }
-
-  private static String current(String code) {
-    return STEPS.entrySet().stream()
-        .filter(step -> code.startsWith(UNCONFIRMED + step.getKey() + " ") && code.contains(" of "))
-        .map(step -> UNCONFIRMED + step.getValue())
-        .findFirst()
-        .orElse(code);
+    return Stream.concat(own.stream(), configured.stream()).toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
 import dev.ordeal.harness.generator.Generators;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.internal.phases.LivenessProbe;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.history.HistoryBuilder;
@@ -42,6 +43,6 @@ record AfterLoad(Generator windDown, FinalPhase phase) implements Generator {
         context.free().clients(),
         context.seed(),
         context.disturbed(),
-        Optional.of(phase));
+        Optional.of(phase), Load.UNCHANGED);
   }
 }

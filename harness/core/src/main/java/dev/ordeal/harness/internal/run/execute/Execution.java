@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.internal.events.RunEvent.RunControl;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.history.History;
-import dev.ordeal.results.run.JudgedPart;
+import dev.ordeal.results.run.internal.JudgedPart;
 import java.util.Optional;
 
 /**

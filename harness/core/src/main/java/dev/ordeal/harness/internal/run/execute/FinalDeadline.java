@@ -9,6 +9,7 @@ import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.FinalPhase;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.harness.internal.phases.Extensible;
 import dev.ordeal.history.History;
@@ -171,7 +172,7 @@ final class FinalDeadline {
         polling(context.free()),
         context.seed(),
         context.disturbed(),
-        Optional.of(new FinalPhase(history, window.deadline())));
+        Optional.of(new FinalPhase(history, window.deadline())), Load.UNCHANGED);
   }
 
   private ProcessSet polling(ProcessSet all) {

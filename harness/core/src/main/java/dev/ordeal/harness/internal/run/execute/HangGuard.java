@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.harness.internal.OwnTime;
-import dev.ordeal.harness.interpreter.Progress;
+import dev.ordeal.harness.internal.interpreter.Progress;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.concurrent.Callable;

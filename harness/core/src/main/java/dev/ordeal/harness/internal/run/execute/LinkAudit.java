@@ -14,7 +14,7 @@ import dev.ordeal.checkers.internal.facts.UndetectableSilences;
 import dev.ordeal.checkers.internal.timeline.FaultTraits;
 import dev.ordeal.checkers.timeline.FaultTrait;
 import dev.ordeal.harness.cluster.Cluster;
-import dev.ordeal.harness.cluster.CustomLinks;
+import dev.ordeal.harness.cluster.internal.capabilities.CustomLinks;
 import dev.ordeal.harness.cluster.Grudge;
 import dev.ordeal.harness.cluster.Grudge.Link;
 import dev.ordeal.harness.cluster.Network;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.run.execute;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.harness.cluster.Machines;
 import dev.ordeal.history.History;
-import dev.ordeal.results.run.JudgedPart;
+import dev.ordeal.results.run.internal.JudgedPart;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 

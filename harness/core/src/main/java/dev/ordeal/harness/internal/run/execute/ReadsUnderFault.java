@@ -7,6 +7,7 @@ import dev.ordeal.harness.generator.Generator.Emit;
 import dev.ordeal.harness.generator.Generator.Exhausted;
 import dev.ordeal.harness.generator.Generator.Next;
 import dev.ordeal.harness.generator.Generator.Pending;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.time.Duration;
@@ -41,7 +42,7 @@ final class ReadsUnderFault {
         context.free(),
         context.seed(),
         context.disturbed(),
-        Optional.of(phase));
+        Optional.of(phase), Load.UNCHANGED);
   }
 
   /** Returns the next read, with {@code rest} to follow it, or empty once the reads have ended. */

@@ -14,6 +14,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.harness.generator.Context;
 import dev.ordeal.harness.generator.Generator;
+import dev.ordeal.harness.generator.Load;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.harness.internal.phases.Pacing;
 import dev.ordeal.history.History;
@@ -281,7 +282,7 @@ final class StepGate implements Generator {
 
   private static Context freeing(ProcessSet free, Context context) {
     return new Context(
-        context.time(), context.processes(), free, context.seed(), context.disturbed());
+        context.time(), context.processes(), free, context.seed(), context.disturbed(), Optional.empty(), Load.UNCHANGED);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.internal.run.judge;
 
-import dev.ordeal.checkers.Availability;
-import dev.ordeal.checkers.Availability.Spell;
+import dev.ordeal.checkers.internal.recovery.Availability;
+import dev.ordeal.checkers.internal.recovery.Availability.Spell;
 import dev.ordeal.checkers.Evidence.Span;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Recovery.Comeback;
@@ -12,8 +12,8 @@ import dev.ordeal.checkers.Recovery.Wait;
 import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.RecoveryError;
 import dev.ordeal.history.History;
-import dev.ordeal.history.Notation;
-import dev.ordeal.results.report.RecoveryText;
+import dev.ordeal.history.internal.Notation;
+import dev.ordeal.results.report.internal.RecoveryText;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

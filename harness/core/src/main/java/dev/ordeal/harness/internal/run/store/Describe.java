@@ -17,7 +17,7 @@ import dev.ordeal.results.run.Environment;
 import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import dev.ordeal.results.run.RunInfo.Faults;
-import dev.ordeal.results.run.Wording;
+import dev.ordeal.results.run.internal.Wording;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class Describe {
         options(settings),
         Source.COMMIT,
         Environment.here(),
-        settings.again());
+        settings.again(), Optional.empty());
   }
 
   private static Map<String, String> options(TrialSettings settings) {

@@ -7,7 +7,7 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;
 import dev.ordeal.results.RunFolder;
-import dev.ordeal.results.report.VerdictText;
+import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import java.nio.file.Path;

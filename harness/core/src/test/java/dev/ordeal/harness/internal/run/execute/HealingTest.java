@@ -3,9 +3,9 @@ package dev.ordeal.harness.internal.run.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
-import dev.ordeal.harness.interpreter.FakeNode;
-import dev.ordeal.harness.interpreter.Interpreter;
-import dev.ordeal.harness.interpreter.Setup;
+import dev.ordeal.harness.internal.interpreter.FakeNode;
+import dev.ordeal.harness.internal.interpreter.Interpreter;
+import dev.ordeal.harness.internal.interpreter.Setup;
 import dev.ordeal.history.Op;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package dev.ordeal.harness.internal.run.execute;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.harness.interpreter.Progress;
+import dev.ordeal.harness.internal.interpreter.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -77,12 +77,6 @@ public record Call(
     return standsFor(wanted, name()) || (wanted.equals(ANY) && role != Role.HANDSHAKE);
   }
 
-  /** Returns the name that earlier releases gave an SQL commit: that of its last write alone. */
-  Optional<String> formerName() {
-    return Optional.of(COMMIT + previousWrite)
-        .filter(former -> verb.startsWith(COMMIT) && !former.equals(name()));
-  }
-
   static boolean standsFor(String wanted, String name) {
     int prefix = wanted.length() - REST.length();
     return wanted.equals(name)

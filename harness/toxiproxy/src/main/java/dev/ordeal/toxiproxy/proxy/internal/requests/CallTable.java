@@ -37,7 +37,6 @@ public final class CallTable {
    * @param tables the SQL tables to which they wrote
    * @param unreadable for opaque requests, the protocol with which their connection began, if any
    * @param alwaysFollowsWrite whether each came after a write of its transaction
-   * @param formerNames what earlier releases called them, if that differs
    * @param first the {@link System#nanoTime} of the first one
    */
   public record Row(
@@ -47,7 +46,6 @@ public final class CallTable {
       List<String> tables,
       String unreadable,
       boolean alwaysFollowsWrite,
-      List<String> formerNames,
       long first) {
     Row plus(Row other) {
       return new Row(
@@ -57,7 +55,6 @@ public final class CallTable {
           union(tables, other.tables),
           unreadable.isEmpty() ? other.unreadable : unreadable,
           alwaysFollowsWrite && other.alwaysFollowsWrite,
-          union(formerNames, other.formerNames),
           first);
     }
 
@@ -68,7 +65,7 @@ public final class CallTable {
     }
 
     private Row withResponse() {
-      return new Row(role, true, count, tables, unreadable, alwaysFollowsWrite, formerNames, first);
+      return new Row(role, true, count, tables, unreadable, alwaysFollowsWrite, first);
     }
   }
 
@@ -107,7 +104,6 @@ public final class CallTable {
             call.tables(),
             call.role() == Role.OPAQUE ? protocol : "",
             !call.previousWrite().isEmpty(),
-            call.formerName().map(List::of).orElse(List.of()),
             System.nanoTime());
     if (!hasLoad && ofStart.size() < MOST_START_NAMES && namesTable(call)) {
       ofStart.add(call.name());
@@ -138,13 +134,6 @@ public final class CallTable {
 
   private Stream<String> limitedNames() {
     return rows.keySet().stream().filter(name -> !isOfStart(name));
-  }
-
-  /** Returns whether a fault at a name affects a request. A current name precedes a former one. */
-  public boolean selects(String wanted, Call call) {
-    return call.hasName(wanted)
-        || (!rows.containsKey(wanted)
-            && call.formerName().filter(name -> Call.standsFor(wanted, name)).isPresent());
   }
 
   /** Records a response, which an unknown protocol need not have. */

@@ -1,6 +1,6 @@
 package dev.ordeal.toxiproxy.proxy.internal.requests;
 
-import dev.ordeal.toxiproxy.model.ConnectionFault;
+import dev.ordeal.toxiproxy.internal.model.ConnectionFault;
 import dev.ordeal.toxiproxy.model.Fields;
 import dev.ordeal.toxiproxy.model.Refusal;
 import java.util.Optional;

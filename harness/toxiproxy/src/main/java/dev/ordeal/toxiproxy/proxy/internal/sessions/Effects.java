@@ -1,6 +1,6 @@
 package dev.ordeal.toxiproxy.proxy.internal.sessions;
 
-import dev.ordeal.toxiproxy.model.Passed;
+import dev.ordeal.toxiproxy.internal.model.Passed;
 
 /** Receives what a demotion does to the requests of a session. */
 public interface Effects {

@@ -1,6 +1,6 @@
 package dev.ordeal.toxiproxy.proxy.internal.sessions;
 
-import dev.ordeal.toxiproxy.model.Passed;
+import dev.ordeal.toxiproxy.internal.model.Passed;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.Edit;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.Message;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package dev.ordeal.toxiproxy.proxy.internal.sessions;
 import static dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.FOREIGN;
 import static dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.INCOMPLETE;
 
-import dev.ordeal.toxiproxy.model.Passed;
+import dev.ordeal.toxiproxy.internal.model.Passed;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.Edit;
 import dev.ordeal.toxiproxy.proxy.internal.sessions.MessageStream.Message;
 import java.nio.ByteBuffer;

@@ -71,16 +71,4 @@ class CallTableTest {
         .extracting(Map.Entry::getKey)
         .containsExactly("INSERT b");
   }
-
-  @Test
-  void the_name_of_the_last_write_selects_a_commit_unless_another_has_that_name() {
-    Call both = send("begin", "update a", "insert into b", "commit");
-
-    assertThat(table.selects("COMMIT after INSERT b", both)).isTrue();
-    assertThat(table.selects("COMMIT after UPDATE a", both)).isFalse();
-
-    send("begin", "insert into b", "commit");
-
-    assertThat(table.selects("COMMIT after INSERT b", both)).isFalse();
-  }
 }

@@ -3,7 +3,7 @@ package dev.ordeal.toxiproxy.proxy.internal.sessions;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.toxiproxy.model.Passed;
+import dev.ordeal.toxiproxy.internal.model.Passed;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.SplittableRandom;

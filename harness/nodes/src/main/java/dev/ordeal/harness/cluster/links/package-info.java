@@ -1,5 +1,0 @@
-/** Types that earlier releases exposed. They forward to {@code internal.links}. */
-@NullMarked
-package dev.ordeal.harness.cluster.links;
-
-import org.jspecify.annotations.NullMarked;

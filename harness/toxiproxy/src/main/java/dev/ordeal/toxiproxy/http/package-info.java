@@ -1,5 +1,0 @@
-/** The HTTP API of the Toxiproxy server: request parsing, routing, JSON and responses. */
-@NullMarked
-package dev.ordeal.toxiproxy.http;
-
-import org.jspecify.annotations.NullMarked;

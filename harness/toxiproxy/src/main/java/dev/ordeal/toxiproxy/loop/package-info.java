@@ -1,5 +1,0 @@
-/** The single-threaded event loop that moves all proxied bytes, with its timers and tasks. */
-@NullMarked
-package dev.ordeal.toxiproxy.loop;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The toxics (the faults that a proxy applies to its data, such as latency), the registry of their
- * types, and the chain that applies them to each direction of a connection.
- */
-@NullMarked
-package dev.ordeal.toxiproxy.toxic;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/** The JSON files of a run. */
+@NullMarked
+package dev.ordeal.results.run.internal;
+
+import org.jspecify.annotations.NullMarked;
