@@ -119,9 +119,7 @@ class ArchitectureTest {
             "javax.net.ssl..",
             "javax.security.auth.x500..",
             "com.google.gson..",
-            "com.sun.jna..",
             "org.apache.hc.core5..",
-            "org.apiguardian.api..",
             "org.jspecify.annotations..")
         .check(CLASSES);
   }

@@ -29,7 +29,7 @@ public final class Deadline {
   /** The deadline that never expires. */
   public static final Deadline NONE = new Deadline(Duration.ZERO, () -> false);
 
-  private static final ThreadLocal<Deadline> CURRENT = ThreadLocal.withInitial(() -> NONE);
+  private static final ScopedValue<Deadline> CURRENT = ScopedValue.newInstance();
 
   private final Duration length;
   private final BooleanSupplier isOver;
@@ -51,18 +51,13 @@ public final class Deadline {
 
   /** Returns the deadline of the current thread, or {@link #NONE}. */
   public static Deadline current() {
-    return CURRENT.get();
+    return CURRENT.orElse(NONE);
   }
 
   /** Checks a history with this deadline set for the current thread, and returns the verdict. */
   public Verdict judge(Checker checker, History history) {
-    Deadline before = CURRENT.get();
-    CURRENT.set(this);
-    try {
-      return Budget.verdict(() -> checker.check(history));
-    } finally {
-      CURRENT.set(before);
-    }
+    return ScopedValue.where(CURRENT, this)
+        .call(() -> Budget.verdict(() -> checker.check(history)));
   }
 
   /** Returns whether this deadline has expired. */

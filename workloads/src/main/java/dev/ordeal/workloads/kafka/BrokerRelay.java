@@ -37,7 +37,7 @@ final class BrokerRelay implements AutoCloseable {
   }
 
   private static void start(Runnable task) {
-    Daemons.start("ordeal-kafka-relay", task);
+    Daemons.startVirtual("ordeal-kafka-relay", task);
   }
 
   HostPort address() {

@@ -19,8 +19,8 @@ import java.util.Set;
  * <ul>
  *   <li>For a container, open connections are seen, and closed ones unless they ended with a reset.
  *       The engine must run on this Linux machine, or the image must have {@code cat}.
- *   <li>For a process of this user, also as a running service, open connections are seen. Windows
- *       needs JNA for that, and macOS needs {@code lsof}.
+ *   <li>For a process of this user, also as a running service, open connections are seen. macOS
+ *       needs {@code lsof} for that.
  * </ul>
  *
  * <p><em>Stray traffic</em> is direct traffic whose sender is unknown and no container. Every 25
@@ -44,9 +44,8 @@ import java.util.Set;
  * call under load than after it. A count above two makes the receiver's links {@code
  * link-unverified}.
  *
- * <p>{@code sock_diag} needs Linux 4.6, its module {@code tcp_diag}, and JNA 5. The JDK warns once
- * about JNA's native access, unless the test's JVM has {@code --enable-native-access=ALL-UNNAMED},
- * or {@code =com.sun.jna} if JNA is on the module path. Without {@code sock_diag}, Ordeal polls the
+ * <p>{@code sock_diag} needs Linux 4.6 and its module {@code tcp_diag}. Ordeal reads it in a helper
+ * JVM. Without {@code sock_diag}, Ordeal polls the
  * TCP table for connections in the state TIME_WAIT, on macOS with {@code netstat}. It then counts
  * only those that the test cannot have opened, and does not extrapolate.
  *

@@ -36,7 +36,7 @@ public final class InParallel {
   private static <T> CompletableFuture<Boolean> begin(
       String what, T thing, Consumer<? super T> work) {
     var done = new CompletableFuture<Boolean>();
-    Daemons.start(
+    Daemons.startVirtual(
         "ordeal-" + what.replace(' ', '-'),
         () -> {
           try {

@@ -18,6 +18,14 @@ public final class Daemons {
     thread(name, task).start();
   }
 
+  /**
+   * Runs a task that mostly waits in a new virtual thread. It must not be interrupted, which would
+   * close the socket that it uses.
+   */
+  public static void startVirtual(String name, Runnable task) {
+    Thread.ofVirtual().name(name).start(task);
+  }
+
   /** Returns a factory of daemon threads that all have the same name. */
   public static ThreadFactory named(String name) {
     return task -> thread(name, task);

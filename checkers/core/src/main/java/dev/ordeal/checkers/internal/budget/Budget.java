@@ -32,7 +32,7 @@ public final class Budget {
   /** The rest of the heap is for the history, its indexes, and arrays while they are doubled. */
   private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
-  private static final ThreadLocal<@Nullable Budget> CURRENT = new ThreadLocal<>();
+  private static final ScopedValue<Budget> CURRENT = ScopedValue.newInstance();
 
   private final Deadline deadline = Deadline.current();
   private final long work;
@@ -111,16 +111,14 @@ public final class Budget {
   }
 
   private static <T> T run(long work, Supplier<T> task, Function<Limit, T> fallback) {
-    Budget outer = CURRENT.get();
+    Budget outer = current();
     var budget = new Budget(outer == null ? work : Math.min(work, outer.work - outer.spent));
-    CURRENT.set(budget);
     Limit reached;
     try {
-      return task.get();
+      return ScopedValue.where(CURRENT, budget).call(task::get);
     } catch (Exhausted exhausted) {
       reached = exhausted.limit;
     } finally {
-      CURRENT.set(outer);
       if (outer != null) {
         outer.spent += budget.spent;
       }
@@ -128,9 +126,13 @@ public final class Budget {
     return fallback.apply(reached);
   }
 
+  private static @Nullable Budget current() {
+    return CURRENT.isBound() ? CURRENT.get() : null;
+  }
+
   /** Charges work to the current search, and ends it if its work or its time is used up. */
   public static void spend(long units) {
-    Budget budget = CURRENT.get();
+    Budget budget = current();
     if (budget == null) {
       return;
     }
@@ -148,7 +150,7 @@ public final class Budget {
 
   /** Ends the current search if the given number of bytes exceeds the memory bound. */
   public static void hold(long bytes) {
-    Budget budget = CURRENT.get();
+    Budget budget = current();
     if (budget != null && bytes > memory(budget.deadline)) {
       throw new Exhausted(Limit.MEMORY);
     }

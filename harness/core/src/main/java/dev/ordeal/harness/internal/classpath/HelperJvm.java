@@ -32,8 +32,13 @@ public record HelperJvm(Class<?> mainClass, String classPath, List<String> flags
    * and so no library.
    */
   public static HelperJvm alone(Class<?> mainClass, String... flags) {
+    return with(List.of(), mainClass, flags);
+  }
+
+  /** Returns a JVM like that of {@link #alone} that also has the jars or folders of some classes. */
+  public static HelperJvm with(List<Class<?>> used, Class<?> mainClass, String... flags) {
     var homes =
-        Stream.of(mainClass, HelperJvm.class)
+        Stream.concat(Stream.of(mainClass, HelperJvm.class), used.stream())
             .map(type -> OwnClassPath.home(type.getClassLoader(), type.getName()).orElseThrow())
             .distinct()
             .toList();

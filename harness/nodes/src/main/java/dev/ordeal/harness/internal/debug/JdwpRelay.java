@@ -86,7 +86,7 @@ final class JdwpRelay {
    * left.
    */
   boolean run() {
-    Daemons.start("ordeal-jdwp-commands", this::relayCommands);
+    Daemons.startVirtual("ordeal-jdwp-commands", this::relayCommands);
     Thread watch = Daemons.thread("ordeal-jdwp-watch", this::watch);
     watch.start();
     try {

@@ -77,7 +77,7 @@ final class NodeStart {
   }
 
   void begin() {
-    Daemons.start("ordeal-start-" + node.name(), this::run);
+    Daemons.startVirtual("ordeal-start-" + node.name(), this::run);
   }
 
   /** Makes this start fail after a few exits without faults, and not only at its timeout. */

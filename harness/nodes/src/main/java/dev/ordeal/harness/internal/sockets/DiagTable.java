@@ -2,6 +2,7 @@ package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.platform.Proc;
+import dev.ordeal.harness.internal.sockets.kernel.Kernel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
@@ -17,9 +18,7 @@ final class DiagTable {
   /** The bits of the states from ESTABLISHED to CLOSING, without that of TIME_WAIT. */
   private static final int NOT_IN_TIME_WAIT = 0xffe & ~(1 << 6);
 
-  /** Stays open, because loading the C library is slow. */
-  private static @Nullable Netlink queries;
-
+  private static boolean isUsed;
   private static boolean hasFailed;
 
   private DiagTable() {}
@@ -29,12 +28,10 @@ final class DiagTable {
     if (hasFailed || !platform.isLinux() || !platform.proc().equals(Proc.LOCAL)) {
       return Optional.empty();
     }
+    isUsed = true;
     try {
-      if (queries == null) {
-        queries = Netlink.open(0);
-      }
       var messages = new ByteArrayOutputStream();
-      hasFailed = !SockDiag.list(queries, NOT_IN_TIME_WAIT, false, messages);
+      hasFailed = !SockDiag.list(Kernel.get(), NOT_IN_TIME_WAIT, false, messages);
       return Optional.of(SocketReport.rows(messages.toByteArray()))
           .filter(rows -> !hasFailed && !rows.isEmpty());
     } catch (IOException unavailable) {
@@ -46,7 +43,7 @@ final class DiagTable {
   /** Returns the known {@linkplain UnixPeers peers of Unix sockets}. Call {@link #read} first. */
   static synchronized Map<Long, Long> unixPeers() {
     try {
-      return queries == null || hasFailed ? Map.of() : UnixPeers.read(queries);
+      return hasFailed || !isUsed ? Map.of() : UnixPeers.read(Kernel.get());
     } catch (IOException unavailable) {
       return Map.of();
     }

@@ -68,7 +68,7 @@ public final class LocalSockets {
     }
     try {
       return platform.isWindows()
-          ? new Tables(WindowsSockets.withOwners(), WindowsSockets.udp())
+          ? new Tables(WindowsSockets.tcp(), WindowsSockets.udp())
           : Lsof.sockets(platform);
     } catch (IOException unreadable) {
       failure = String.valueOf(unreadable.getMessage());

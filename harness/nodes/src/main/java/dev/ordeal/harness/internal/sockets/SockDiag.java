@@ -1,6 +1,8 @@
 package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.internal.platform.Platform;
+import dev.ordeal.harness.internal.sockets.kernel.Kernel;
+import dev.ordeal.harness.internal.sockets.kernel.Reply;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -17,34 +19,17 @@ import java.util.concurrent.locks.LockSupport;
  * namespace. That needs no privileges.
  */
 final class SockDiag implements ClosedSockets {
-  private static final int ALL_DESTROY_GROUPS = 15;
   private static final int REQUEST_BYTES = 72;
   private static final short DUMP_REQUEST = 0x301;
   private static final byte IPPROTO_TCP = 6;
   private static final byte WITH_TCP_INFO = 2;
   static final int ONLY_ESTABLISHED = 2;
 
-  /** The kernel's buffer may hold only a few hundred reports, so it is emptied between polls. */
-  private static final long DRAIN_PAUSE = Duration.ofMillis(5).toNanos();
-
-  /** The time after which the thread notices that this source is closed. */
-  private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
-
-  private final Netlink subscription;
-  private final Netlink queries;
-  private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
-  private boolean isComplete = true;
+  private final Kernel kernel = Kernel.get();
+  private final Kernel.Subscription subscription = kernel.subscribe();
   private long lastRead = System.nanoTime();
 
-  private SockDiag() throws IOException {
-    subscription = Netlink.open(ALL_DESTROY_GROUPS);
-    try {
-      queries = Netlink.open(0);
-    } catch (IOException failure) {
-      subscription.close();
-      throw failure;
-    }
-  }
+  private SockDiag() throws IOException {}
 
   /**
    * Subscribes to the reports.
@@ -58,25 +43,11 @@ final class SockDiag implements ClosedSockets {
     var diag = new SockDiag();
     try {
       diag.requireReports();
-      Daemons.start("ordeal-sock-diag", diag::keepDraining);
       return diag;
     } catch (IOException failure) {
       diag.close();
       throw failure;
     }
-  }
-
-  private void keepDraining() {
-    while (drain()) {
-      subscription.await(LONGEST_WAIT);
-      LockSupport.parkNanos(DRAIN_PAUSE);
-    }
-  }
-
-  /** Returns false once this source is closed. */
-  private synchronized boolean drain() {
-    isComplete &= subscription.isOpen() && subscription.drainTo(messages);
-    return subscription.isOpen();
   }
 
   /** A kernel without the module tcp_diag accepts the subscription, but reports nothing. */
@@ -97,17 +68,13 @@ final class SockDiag implements ClosedSockets {
   public synchronized Reports read(boolean includesOpen) throws IOException {
     long previous = lastRead;
     lastRead = System.nanoTime();
-    if (!drain()) {
-      throw new IOException("the subscription to sock_diag has ended");
-    }
-    if (includesOpen) {
-      isComplete &= list(queries, ONLY_ESTABLISHED, true, messages);
-    }
-    var reports =
-        new Reports(SocketReport.parse(messages.toByteArray(), Strays.since(previous)), isComplete);
-    messages.reset();
-    isComplete = true;
-    return reports;
+    Reply closed = subscription.read();
+    var messages = new ByteArrayOutputStream();
+    messages.writeBytes(closed.bytes());
+    boolean isListed = !includesOpen || list(kernel, ONLY_ESTABLISHED, true, messages);
+    return new Reports(
+        SocketReport.parse(messages.toByteArray(), Strays.since(previous)),
+        closed.isComplete() && isListed);
   }
 
   /**
@@ -115,17 +82,15 @@ final class SockDiag implements ClosedSockets {
    *
    * @param states a bit mask
    */
-  static boolean list(Netlink queries, int states, boolean withInfo, ByteArrayOutputStream messages)
+  static boolean list(Kernel kernel, int states, boolean withInfo, ByteArrayOutputStream messages)
       throws IOException {
     boolean isWhole = true;
     for (byte family : new byte[] {SocketReport.AF_INET, SocketReport.AF_INET6}) {
       var request = dumpRequest(REQUEST_BYTES);
       request.put(new byte[] {family, IPPROTO_TCP, withInfo ? WITH_TCP_INFO : 0, 0}).putInt(states);
-      queries.send(request.array());
-      // Each read makes the kernel queue the next part.
-      var response = new ByteArrayOutputStream();
-      isWhole &= queries.drainTo(response);
-      response.writeTo(messages);
+      Reply response = kernel.query(request.array());
+      isWhole &= response.isComplete();
+      messages.writeBytes(response.bytes());
     }
     return isWhole;
   }
@@ -143,6 +108,5 @@ final class SockDiag implements ClosedSockets {
   @Override
   public synchronized void close() {
     subscription.close();
-    queries.close();
   }
 }

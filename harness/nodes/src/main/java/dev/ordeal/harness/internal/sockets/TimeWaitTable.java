@@ -137,7 +137,7 @@ final class TimeWaitTable implements ClosedSockets {
 
   private List<TcpSocket> rows() throws IOException {
     if (platform.isWindows()) {
-      return WindowsSockets.all();
+      return WindowsSockets.tcp();
     }
     return platform.proc().exists()
         ? TcpSocket.parse(TcpSocket.tables(platform.proc(), LocalSockets.THIS_JVM))

@@ -1,5 +1,7 @@
 package dev.ordeal.harness.internal.sockets;
 
+import dev.ordeal.harness.internal.sockets.kernel.Kernel;
+import dev.ordeal.harness.internal.sockets.kernel.Reply;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,16 +22,15 @@ final class UnixPeers {
   private UnixPeers() {}
 
   /** Returns the key of each socket's peer, by its own key, or none if some were lost. */
-  static Map<Long, Long> read(Netlink queries) throws IOException {
+  static Map<Long, Long> read(Kernel kernel) throws IOException {
     var request = SockDiag.dumpRequest(REQUEST_BYTES);
     request.put(new byte[] {AF_UNIX, 0, 0, 0}).putInt(SockDiag.ONLY_ESTABLISHED);
-    queries.send(request.putInt(0).putInt(UDIAG_SHOW_PEER).array());
-    var response = new ByteArrayOutputStream();
-    if (!queries.drainTo(response)) {
+    Reply response = kernel.query(request.putInt(0).putInt(UDIAG_SHOW_PEER).array());
+    if (!response.isComplete()) {
       return Map.of();
     }
     var peers = new HashMap<Long, Long>();
-    for (ByteBuffer message : SocketReport.split(response.toByteArray())) {
+    for (ByteBuffer message : SocketReport.split(response.bytes())) {
       SocketReport.attribute(message, ATTRIBUTES, UNIX_DIAG_PEER)
           .ifPresent(peer ->
               peers.put(SocketReport.unsigned(message, INODE), SocketReport.unsigned(peer, 0)));

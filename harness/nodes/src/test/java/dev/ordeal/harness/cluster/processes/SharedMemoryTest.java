@@ -3,11 +3,13 @@ package dev.ordeal.harness.cluster.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.sun.jna.Function;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.internal.platform.Proc;
 import java.io.IOException;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -24,8 +26,12 @@ class SharedMemoryTest {
 
   /** Creates a private segment, writes its id to a file, and listens. */
   static final class Node {
-    public static void main(String[] arguments) throws IOException {
-      int id = Function.getFunction("c", "shmget").invokeInt(new Object[] {0, 4096L, 0600});
+    @SuppressWarnings("restricted")
+    public static void main(String[] arguments) throws Throwable {
+      var linker = Linker.nativeLinker();
+      var signature = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
+      var shmget = linker.downcallHandle(linker.defaultLookup().findOrThrow("shmget"), signature);
+      int id = (int) shmget.invokeExact(0, 4096L, 0600);
       Files.write(Path.of(arguments[1]), List.of("" + id), StandardOpenOption.APPEND);
       try (var server =
           new ServerSocket(Integer.parseInt(arguments[0]), 64, InetAddress.getLoopbackAddress())) {

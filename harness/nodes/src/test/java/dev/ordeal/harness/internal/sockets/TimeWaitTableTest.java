@@ -123,11 +123,7 @@ class TimeWaitTableTest {
   void udp_sockets_are_listed() throws IOException {
     try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       var platform = Platform.current();
-      // Wine lists them without their owners.
-      assertThat(
-              platform.isWindows()
-                  ? WindowsSockets.udp()
-                  : new LocalSockets(platform)
+      assertThat(new LocalSockets(platform)
                       .of(List.of(ProcessHandle.current().pid()))
                       .others()
                       .udp())

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -22,16 +23,11 @@ final class Sockets implements AutoCloseable {
   static final int BACKLOG = 1024;
 
   private static final System.Logger LOG = System.getLogger(Sockets.class.getName());
+  private static final ThreadFactory THREADS = Thread.ofVirtual().name("ordeal-gateway").factory();
   private static final Duration ACCEPT_BACKOFF = Duration.ofMillis(100);
 
   private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
-  private final ExecutorService threads = Executors.newCachedThreadPool(Sockets::daemon);
-
-  private static Thread daemon(Runnable task) {
-    var thread = new Thread(task, "ordeal-gateway");
-    thread.setDaemon(true);
-    return thread;
-  }
+  private final ExecutorService threads = Executors.newThreadPerTaskExecutor(THREADS);
 
   /**
    * Passes connections to the handler until the server socket is closed.
@@ -51,7 +47,7 @@ final class Sockets implements AutoCloseable {
             acceptOne(next, isOpen, handler);
           }
         },
-        task -> daemon(task).start());
+        task -> THREADS.newThread(task).start());
   }
 
   private <T extends Closeable> void acceptOne(

@@ -12,7 +12,7 @@ import java.util.Optional;
  * whether the client has sent a request or has given up.
  */
 public final class ClientSocket {
-  /** Loads JNA at the first silence, and not before. */
+  /** Links the C library at the first silence and not before, because the JDK may warn. */
   private static final class Kernel {
     static final Optional<LinuxSockets> SOCKETS = load();
 

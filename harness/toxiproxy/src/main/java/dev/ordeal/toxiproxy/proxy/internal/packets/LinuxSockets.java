@@ -1,25 +1,19 @@
 package dev.ordeal.toxiproxy.proxy.internal.packets;
 
-import com.sun.jna.Library;
-import com.sun.jna.Native;
-import com.sun.jna.NativeLong;
-import com.sun.jna.Platform;
+import static java.lang.foreign.ValueLayout.JAVA_BYTE;
+
+import dev.ordeal.toxiproxy.internal.libc.Libc;
 import java.io.File;
+import java.lang.foreign.Arena;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 
-/**
- * The calls of the Linux kernel that the JDK lacks, for TCP over IPv4. Only this class uses JNA.
- */
+/** Inspects and changes the TCP sockets of Linux over IPv4, as the JDK cannot. */
 final class LinuxSockets {
   private static final int AF_INET = 2;
-  private static final int AF_NETLINK = 16;
-  private static final int SOCK_RAW = 3;
-  private static final int NETLINK_SOCK_DIAG = 4;
-  private static final int MSG_DONTWAIT = 0x40;
   private static final int IPPROTO_IP = 0;
   private static final int IP_MINTTL = 21;
   private static final int HIGHEST_TTL = 255;
@@ -34,39 +28,18 @@ final class LinuxSockets {
   private static final int STATE_AT = 17;
   private static final int SEND_QUEUE_AT = 76;
 
-  /** The functions of the C library. */
-  interface Libc extends Library {
-    int socket(int domain, int type, int protocol);
-
-    int dup(int descriptor);
-
-    int close(int descriptor);
-
-    int getsockname(int descriptor, byte[] address, int[] length);
-
-    int getpeername(int descriptor, byte[] address, int[] length);
-
-    int setsockopt(int descriptor, int level, int name, int[] value, int length);
-
-    NativeLong send(int descriptor, byte[] data, NativeLong length, int flags);
-
-    NativeLong recv(int descriptor, byte[] data, NativeLong length, int flags);
-  }
-
-  private final Libc libc;
   private final int diagnosis;
 
   /**
-   * Loads the C library, and opens a socket for the kernel's diagnosis that stays open.
+   * Opens a socket for the kernel's diagnosis that stays open.
    *
    * @throws UnsupportedOperationException on another operating system
    */
   LinuxSockets() {
-    if (!Platform.isLinux()) {
+    if (!System.getProperty("os.name").equals("Linux")) {
       throw new UnsupportedOperationException("dropping packets needs Linux");
     }
-    libc = Native.load(Platform.C_LIBRARY_NAME, Libc.class);
-    diagnosis = libc.socket(AF_NETLINK, SOCK_RAW, NETLINK_SOCK_DIAG);
+    diagnosis = Libc.sockDiag();
   }
 
   /** Looks up a socket of any process in this network namespace; see sock_diag(7). */
@@ -80,11 +53,8 @@ final class LinuxSockets {
     request.put(Arrays.copyOf(remote.getAddress().getAddress(), 16));
     // Any interface, and no cookie.
     request.putInt(0).putLong(-1);
-    libc.send(diagnosis, request.array(), new NativeLong(REQUEST_BYTES), 0);
-    var response = ByteBuffer.allocate(1024).order(ByteOrder.nativeOrder());
-    var capacity = new NativeLong(response.capacity());
-    long length = libc.recv(diagnosis, response.array(), capacity, MSG_DONTWAIT).longValue();
-    if (length <= SEND_QUEUE_AT || response.getShort(4) != SOCK_DIAG_BY_FAMILY) {
+    var response = ByteBuffer.wrap(exchange(request.array())).order(ByteOrder.nativeOrder());
+    if (response.limit() <= SEND_QUEUE_AT || response.getShort(4) != SOCK_DIAG_BY_FAMILY) {
       return new SocketReport(false, false);
     }
     byte state = response.get(STATE_AT);
@@ -93,6 +63,15 @@ final class LinuxSockets {
     return state == TCP_ESTABLISHED || state == TCP_CLOSE_WAIT
         ? new SocketReport(true, queued > 0)
         : new SocketReport(false, state == TCP_FIN_WAIT1 && queued > 1);
+  }
+
+  private byte[] exchange(byte[] request) {
+    try (var arena = Arena.ofConfined()) {
+      Libc.send(diagnosis, arena.allocateFrom(JAVA_BYTE, request));
+      var response = arena.allocate(1024);
+      int length = Libc.receiveNow(diagnosis, response);
+      return response.asSlice(0, Math.max(0, length)).toArray(JAVA_BYTE);
+    }
   }
 
   /**
@@ -106,23 +85,19 @@ final class LinuxSockets {
         continue;
       }
       // Another thread may close the descriptor, and reuse its number for another socket.
-      int copy = libc.dup(descriptor);
+      int copy = Libc.duplicate(descriptor);
       try {
         return joins(copy, local, remote)
-            && libc.setsockopt(copy, IPPROTO_IP, IP_MINTTL, new int[] {HIGHEST_TTL}, 4) == 0;
+            && Libc.setOption(copy, IPPROTO_IP, IP_MINTTL, HIGHEST_TTL);
       } finally {
-        libc.close(copy);
+        Libc.close(copy);
       }
     }
     return false;
   }
 
-  private boolean joins(int descriptor, InetSocketAddress local, InetSocketAddress remote) {
-    var address = new byte[128];
-    return libc.getpeername(descriptor, address, new int[] {address.length}) == 0
-        && is(address, remote)
-        && libc.getsockname(descriptor, address, new int[] {address.length}) == 0
-        && is(address, local);
+  private static boolean joins(int descriptor, InetSocketAddress local, InetSocketAddress remote) {
+    return is(Libc.remoteAddress(descriptor), remote) && is(Libc.localAddress(descriptor), local);
   }
 
   /** The JDK's sockets usually have the IPv6 form of an IPv4 address. */

@@ -1,5 +1,5 @@
 /**
- * Makes the proxy's end of a connection vanish at packet level. It needs Linux and JNA, but no
+ * Makes the proxy's end of a connection vanish at packet level. It needs Linux, but no
  * privileges, and changes only sockets of this process.
  */
 @NullMarked
