@@ -42,9 +42,6 @@
     <module>bundle</module>
     <module>bom</module>
     <module>systems</module>
-    <module>systems/findings</module>
-    <module>systems/libraries</module>
-    <module>testing/summary</module>
   </modules>
 
   <properties>
@@ -55,12 +52,10 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <apiguardian.version>1.1.2</apiguardian.version>
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.1</awaitility.version>
-    <closure-compiler.version>v20261118</closure-compiler.version>
     <errorprone.version>2.54.0</errorprone.version>
     <fastcsv.version>4.4.1</fastcsv.version>
     <google-java-format.version>2.0.0</google-java-format.version>
@@ -73,10 +68,9 @@
     <immutables.version>2.12.3</immutables.version>
     <jedis.version>8.0.2</jedis.version>
     <jgrapht.version>1.5.3</jgrapht.version>
-    <jna.version>5.19.1</jna.version>
     <jspecify.version>1.0.1</jspecify.version>
     <!-- Compiled against JUnit 5, Ordeal runs on both 5 and 6. -->
-    <junit.version>5.14.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
@@ -89,6 +83,8 @@
     <uplot.version>1.6.30</uplot.version>
     <wiremock.version>3.13.3</wiremock.version>
 
+    <errorprone></errorprone>
+
     <!-- -DskipTests skips all tests; -DskipUnitTests goes straight to the trials. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -98,8 +94,9 @@
     <ordeal.results>${maven.multiModuleProjectDirectory}/results/runs</ordeal.results>
     <!-- Tests end before the optimising JIT pays: without it they take half the CPU.
          Without nodelay, the JDK's HTTP server holds back each response body for 40 ms.
+         The fault silence needs native access, and AssertJ's Byte Buddy would otherwise use Unsafe.
          Huge pages save CPU time in a Linux virtual machine, and other systems ignore that option. -->
-    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</testJvm>
+    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true --enable-native-access=ALL-UNNAMED -Dnet.bytebuddy.safe=true -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</testJvm>
     <!-- The order of a module's test classes: those that mostly wait should start first. -->
     <testOrder>alphabetical</testOrder>
     <trialOrder>reversealphabetical</trialOrder>
@@ -111,24 +108,14 @@
     <!-- The type of a dependency on another module's test helpers. A build that compiles no tests has no such jars. -->
     <testHelpers>test-jar</testHelpers>
 
-    <!-- Tests have three levels: no tag, ci and long. This selects those tagged ci: all, or some TestGroups. -->
-    <tests.groups/>
-    <!-- The tests' results and output are recorded here, for the summaries. -->
-    <maven.build.timestamp.format>MMddHHmmss</maven.build.timestamp.format>
-    <buildRecords>${maven.multiModuleProjectDirectory}/target/tests/${maven.build.timestamp}</buildRecords>
-    <!-- Shows what a test prints only if it fails. The profiles that select tests show everything. -->
-    <tests.quiet>true</tests.quiet>
-    <!-- A skipped test whose reason does not match this fails the build. -->
-    <tests.maySkip>.*</tests.maySkip>
+    <!-- Tests have three levels: no tag, ci and benchmark. The profiles of those names select the other two. -->
+    <excludedGroups>ci | benchmark</excludedGroups>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
-    <!-- The seed is pinned, so that the build does not depend on luck. The profiles trials and real draw fresh ones. -->
+    <!-- The seed is pinned, so that the build does not depend on luck. The benchmarks derive theirs from the time. -->
     <ordeal.seed>1</ordeal.seed>
     <ordeal.seeds.first/>
-
-    <!-- The profiles long, trials, real, measurement and benchmark each select long tests with a tag expression. -->
-    <trials.groups/>
-    <trials.excludedGroups>long</trials.excludedGroups>
-    <tests.excludedGroups>long</tests.excludedGroups>
+    <maven.build.timestamp.format>MMddHHmmss</maven.build.timestamp.format>
     <ordeal.again>mvn verify -Dit.test=</ordeal.again>
   </properties>
 
@@ -255,11 +242,6 @@
         <scope>test</scope>
       </dependency>
       <dependency>
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna</artifactId>
-        <version>${jna.version}</version>
-      </dependency>
-      <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>${gson.version}</version>
@@ -280,11 +262,6 @@
         <version>${picocli.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.google.javascript</groupId>
-        <artifactId>closure-compiler</artifactId>
-        <version>${closure-compiler.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.seleniumhq.selenium</groupId>
         <artifactId>selenium-chrome-driver</artifactId>
         <version>${selenium.version}</version>
@@ -303,11 +280,6 @@
         <groupId>org.immutables</groupId>
         <artifactId>value-annotations</artifactId>
         <version>${immutables.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apiguardian</groupId>
-        <artifactId>apiguardian-api</artifactId>
-        <version>${apiguardian.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -378,10 +350,6 @@
   </dependencyManagement>
 
   <dependencies>
-    <dependency>
-      <groupId>org.apiguardian</groupId>
-      <artifactId>apiguardian-api</artifactId>
-    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
@@ -578,7 +546,6 @@
             <skipTests>${skipUnitTests}</skipTests>
             <forkCount>${testForks}</forkCount>
             <runOrder>${testOrder}</runOrder>
-            <excludedGroups>${tests.excludedGroups}</excludedGroups>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled=${concurrentTests}
@@ -595,9 +562,6 @@
             </environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-              <tests.groups>${tests.groups}</tests.groups>
-              <tests.records>${buildRecords}/${project.artifactId}/unit-tests</tests.records>
-              <tests.quiet>${tests.quiet}</tests.quiet>
               <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
             </systemPropertyVariables>
@@ -614,8 +578,6 @@
             <useModulePath>false</useModulePath>
             <forkCount>${trialForks}</forkCount>
             <runOrder>${trialOrder}</runOrder>
-            <groups>${trials.groups}</groups>
-            <excludedGroups>${trials.excludedGroups}</excludedGroups>
             <argLine>${testJvm}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <environmentVariables>
@@ -625,11 +587,9 @@
             </environmentVariables>
             <systemPropertyVariables>
               <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
-              <tests.groups>${tests.groups}</tests.groups>
-              <tests.records>${buildRecords}/${project.artifactId}/trials</tests.records>
-              <tests.quiet>${tests.quiet}</tests.quiet>
               <ordeal.seed>${ordeal.seed}</ordeal.seed>
               <ordeal.results>${ordeal.results}</ordeal.results>
+              <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
               <ordeal.again>${ordeal.again}</ordeal.again>
               <ordeal.seeds.first>${ordeal.seeds.first}</ordeal.seeds.first>
             </systemPropertyVariables>
@@ -722,7 +682,7 @@
                 <arg>-Xdoclint:all,-missing</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+                <arg>-Xplugin:ErrorProne ${errorprone} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -746,7 +706,7 @@
                     <arg>-Werror</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne -XepDisableAllWarnings</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -779,17 +739,70 @@
       </build>
     </profile>
     <profile>
-      <!-- Runs every test group, and fails if a test is skipped. .ci/run installs what these tests need. -->
+      <!-- Every test that is no benchmark. .ci/run installs and starts what they need. -->
       <id>ci</id>
       <properties>
-        <tests.groups>all</tests.groups>
-        <tests.maySkip/>
+        <excludedGroups>benchmark</excludedGroups>
+        <ordeal.again>mvn verify -Pci -Dit.test=</ordeal.again>
       </properties>
       <modules>
         <module>systems/benchmark</module>
-        <module>testing/compatibility</module>
+        <module>systems/findings</module>
+        <module>systems/libraries</module>
         <module>testing/projects</module>
       </modules>
+    </profile>
+    <profile>
+      <!-- A test that is selected by name runs whether or not it has the tag ci, and shows its output. -->
+      <id>test-by-name</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <excludedGroups>benchmark</excludedGroups>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <id>trial-by-name</id>
+      <activation>
+        <property><name>it.test</name></property>
+      </activation>
+      <properties>
+        <skipUnitTests>true</skipUnitTests>
+        <excludedGroups>benchmark</excludedGroups>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The benchmarks, with fresh seeds, one class at a time. .ci/benchmark installs and starts what they need. -->
+      <id>benchmark</id>
+      <properties>
+        <groups>benchmark</groups>
+        <excludedGroups/>
+        <ordeal.seed/>
+        <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
+        <ordeal.again>mvn verify -Pbenchmark -Dit.test=</ordeal.again>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+      </properties>
+      <modules>
+        <module>systems/benchmark</module>
+        <module>systems/findings</module>
+        <module>systems/libraries</module>
+        <module>testing/projects</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <forkCount>1</forkCount>
+              <!-- Servers and clients may leave threads behind. -->
+              <reuseForks>false</reuseForks>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Builds a release into a Maven repository directory: mvn clean deploy -Prelease -Drevision=0.1.0 -->
@@ -814,120 +827,6 @@
       </build>
     </profile>
     <profile>
-      <!-- Ordeal in projects as users have them: mvn verify -Pprojects -Dprojects=boot-3.2.12 -->
-      <id>projects</id>
-      <properties>
-        <skipUnitTests>true</skipUnitTests>
-        <skipITs>true</skipITs>
-        <trials.excludedGroups/>
-      </properties>
-      <modules>
-        <module>testing/projects</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- The long tests, with the pinned seed. .ci/long installs and starts what they need. -->
-      <id>long</id>
-      <properties>
-        <tests.groups>all</tests.groups>
-        <tests.maySkip/>
-        <longForks>3</longForks>
-        <tests.excludedGroups>real | measurement</tests.excludedGroups>
-        <trials.groups>long &amp; !alone</trials.groups>
-        <trials.excludedGroups>real | measurement</trials.excludedGroups>
-        <ordeal.again>mvn verify -Ptrials -Dit.test=</ordeal.again>
-      </properties>
-      <modules>
-        <module>testing/projects</module>
-      </modules>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <groups>long | property</groups>
-              <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
-              <systemPropertyVariables>
-                <tests.depth>5</tests.depth>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-          <plugin>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <configuration>
-              <forkCount>${longForks}</forkCount>
-              <!-- Servers and clients may leave threads behind. -->
-              <reuseForks>false</reuseForks>
-              <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- The long trials whose outcome depends on timing: mvn -T1 verify -Plong,alone -->
-      <id>alone</id>
-      <properties>
-        <skipUnitTests>true</skipUnitTests>
-        <longForks>1</longForks>
-        <trials.groups>long &amp; alone</trials.groups>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Selected long tests, with fresh seeds: mvn verify -Ptrials -Dit.test=LockSeedsTrial -->
-      <id>trials</id>
-      <properties>
-        <skipUnitTests>true</skipUnitTests>
-        <tests.quiet>false</tests.quiet>
-        <tests.groups>all</tests.groups>
-        <ordeal.seed/>
-        <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
-        <trials.groups>long &amp; !measurement</trials.groups>
-        <trials.excludedGroups/>
-        <ordeal.again>mvn verify -Ptrials -Dit.test=</ordeal.again>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Clusters of well-known software, which reproduce published violations: mvn verify -Preal -->
-      <id>real</id>
-      <properties>
-        <skipUnitTests>true</skipUnitTests>
-        <tests.quiet>false</tests.quiet>
-        <tests.groups>all</tests.groups>
-        <ordeal.seed/>
-        <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>
-        <trials.groups>real</trials.groups>
-        <trials.excludedGroups/>
-        <ordeal.again>mvn verify -Preal -Dit.test=</ordeal.again>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Prints the tables that the manual quotes: mvn verify -Pmeasurement -Dit.test=DetectorQualityTrial -->
-      <id>measurement</id>
-      <properties>
-        <skipUnitTests>true</skipUnitTests>
-        <tests.quiet>false</tests.quiet>
-        <tests.groups>all</tests.groups>
-        <ordeal.seed/>
-        <trials.groups>measurement</trials.groups>
-        <trials.excludedGroups/>
-        <ordeal.again>mvn verify -Pmeasurement -Dit.test=</ordeal.again>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Published bugs of libraries under the default plan: mvn verify -Pbenchmark -pl systems/benchmark -am -->
-      <id>benchmark</id>
-      <properties>
-        <skipUnitTests>true</skipUnitTests>
-        <tests.quiet>false</tests.quiet>
-        <trials.groups>benchmark</trials.groups>
-        <trials.excludedGroups/>
-      </properties>
-      <modules>
-        <module>systems/benchmark</module>
-      </modules>
-    </profile>
-    <profile>
       <!-- Runs the classes, as compiled for the newest Testcontainers, on the oldest. -->
       <id>oldest-testcontainers</id>
       <build>
@@ -947,82 +846,6 @@
                 </dependency>
               </additionalClasspathDependencies>
             </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- A unit test class that is selected by name also runs its long tests. -->
-      <id>selected-by-name</id>
-      <activation>
-        <property><name>test</name></property>
-      </activation>
-      <properties>
-        <tests.excludedGroups/>
-        <tests.quiet>false</tests.quiet>
-      </properties>
-    </profile>
-    <profile>
-      <id>trial-selected-by-name</id>
-      <activation>
-        <property><name>it.test</name></property>
-      </activation>
-      <properties>
-        <tests.quiet>false</tests.quiet>
-      </properties>
-    </profile>
-    <profile>
-      <!-- .mvn/jvm.config silences Maven, so each module with tests prints their numbers. -->
-      <id>module-with-tests</id>
-      <activation>
-        <file>
-          <exists>src/test/java</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>summary-of-unit-tests</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipUnitTests}</skip>
-                  <mainClass>dev.ordeal.testing.ModuleSummary</mainClass>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>${buildRecords}/${project.artifactId}/unit-tests</argument>
-                    <argument>${maven.multiModuleProjectDirectory}</argument>
-                    <argument>${project.basedir}</argument>
-                    <argument>unit tests</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-              <!-- This phase comes before the one in which a failed trial ends the build. -->
-              <execution>
-                <id>summary-of-trials</id>
-                <phase>post-integration-test</phase>
-                <goals>
-                  <goal>java</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipITs}</skip>
-                  <mainClass>dev.ordeal.testing.ModuleSummary</mainClass>
-                  <classpathScope>test</classpathScope>
-                  <arguments>
-                    <argument>${buildRecords}/${project.artifactId}/trials</argument>
-                    <argument>${maven.multiModuleProjectDirectory}</argument>
-                    <argument>${project.basedir}</argument>
-                    <argument>trials</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
           </plugin>
         </plugins>
       </build>

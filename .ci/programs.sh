@@ -1,14 +1,15 @@
 #!/usr/bin/env bash
-# Installs the programs that the optional test groups need, unless they are present. Source it: it extends PATH.
+# Installs the programs that the tests of the level ci need, unless they are present. Source it: it extends PATH.
 
 # shellcheck source=.ci/packages.sh
 . "$(dirname "${BASH_SOURCE[0]}")/packages.sh"
 
 packages=()
-for program in busybox git iptables jq sudo; do
+for program in busybox git iptables jq lsof sudo; do
   has "$program" || packages+=("$program")
 done
 has ip || packages+=(iproute2)
+has netstat || packages+=(net-tools)
 has sshd || packages+=(openssh-server)
 has nft || packages+=(nftables)
 has xz || packages+=(xz-utils)

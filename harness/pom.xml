@@ -77,11 +77,6 @@
       <artifactId>testcontainers</artifactId>
     </dependency>
     <dependency>
-      <!-- Reads the kernel's sockets on Linux and Windows. -->
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
       <!-- docker-java's requests carry these annotations, which are not needed at run time. -->
       <groupId>org.immutables</groupId>
       <artifactId>value-annotations</artifactId>

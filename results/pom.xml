@@ -34,12 +34,6 @@
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
     </dependency>
-    <!-- Checks the types of the report's script. -->
-    <dependency>
-      <groupId>com.google.javascript</groupId>
-      <artifactId>closure-compiler</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Opens HTML reports in a real browser. -->
     <dependency>
       <groupId>org.seleniumhq.selenium</groupId>

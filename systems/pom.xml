@@ -53,7 +53,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Optional in the workloads, whose signatures the API tests read. -->
+      <!-- Optional in the workloads, whose classes the architecture tests read. -->
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
@@ -99,6 +99,13 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- Shows the table of the core trials, at the end of a default build. -->
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <redirectTestOutputToFile>false</redirectTestOutputToFile>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -210,7 +217,6 @@
                   <longClasspath>true</longClasspath>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>--enable-native-access=ALL-UNNAMED</argument>
                     <argument>-Dordeal.results=${ordeal.results}</argument>
                     <argument>-Dordeal.seed=${ordeal.seed}</argument>
                     <argument>-classpath</argument>

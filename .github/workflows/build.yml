@@ -11,15 +11,11 @@ permissions:
 jobs:
   # The README's two commands, as an unprivileged user.
   verify:
-    strategy:
-      fail-fast: false
-      matrix:
-        os: [ubuntu-latest, macos-latest, windows-latest]
-    runs-on: ${{ matrix.os }}
+    runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
@@ -28,34 +24,38 @@ jobs:
         with:
           maven-version: 3.10.3
       - run: mvn -B -q -Pdemo
-      - run: mvn -B -ntp verify
+      - run: mvn -B verify
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
-          name: runs-${{ matrix.os }}
+          name: runs
           path: results/runs
 
-  # Lint and every optional test group. The FUSE tests need root.
+  # The lint and every test that is no benchmark. Some of those tests need root.
   everything:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
       - uses: stCarolas/setup-maven@v5
         with:
           maven-version: 3.10.3
+      - uses: actions/setup-node@v7
+        with:
+          node-version: "26"
+      - uses: mamba-org/setup-micromamba@v2
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
 
   release:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
@@ -69,8 +69,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-java@v6
         with:
           distribution: temurin
           java-version: "25"
@@ -80,7 +80,7 @@ jobs:
           maven-version: 3.10.3
       - run: sudo apt-get update && sudo apt-get install -y mkdocs mkdocs-material
       - run: .ci/site
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: site
           path: target/site

@@ -12,6 +12,8 @@
 
   <properties>
     <java.version>25</java.version>
+    <!-- Without it, the JDK warns when the fault silence drops packets. -->
+    <argLine>--enable-native-access=ALL-UNNAMED</argLine>
   </properties>
 
   <dependencies>

@@ -35,11 +35,6 @@
       <artifactId>toxiproxy-java</artifactId>
     </dependency>
     <dependency>
-      <!-- Reads the kernel's sockets on Linux and Windows. -->
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-    </dependency>
-    <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-test-support</artifactId>
     </dependency>

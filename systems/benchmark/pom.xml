@@ -71,23 +71,6 @@
         <targetPath>apps</targetPath>
       </testResource>
     </testResources>
-    <plugins>
-      <plugin>
-        <!-- The summaries need the test support, whose recheck of each run would distort the measurements. -->
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>summary-of-unit-tests</id>
-            <phase>none</phase>
-          </execution>
-          <execution>
-            <id>summary-of-trials</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
     <pluginManagement>
       <plugins>
         <plugin>

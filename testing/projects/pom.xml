@@ -16,8 +16,7 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <projects.tests>ExamplesIT,RunnersIT</projects.tests>
-    <projects.forks>1</projects.forks>
+    <testForks>1</testForks>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>
   </properties>
@@ -64,10 +63,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <includes combine.self="override">
-            <include>${projects.tests}</include>
-          </includes>
-          <forkCount>${projects.forks}</forkCount>
           <systemPropertyVariables>
             <projects>${projects}</projects>
             <projects.jdk>${projects.jdk}</projects.jdk>
@@ -78,22 +73,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Adds the matrix of versions. The root's profile of this name skips the other modules' tests. -->
-      <id>projects</id>
-      <properties>
-        <skipITs>false</skipITs>
-        <projects.tests>*IT</projects.tests>
-      </properties>
-    </profile>
-    <profile>
-      <id>long</id>
-      <properties>
-        <projects.forks>${longForks}</projects.forks>
-        <projects.tests>*IT</projects.tests>
-      </properties>
-    </profile>
-  </profiles>
 </project>

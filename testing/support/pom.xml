@@ -11,12 +11,11 @@
   </parent>
   <artifactId>ordeal-test-support</artifactId>
   <name>Ordeal test support</name>
-  <description>Selects the optional groups of Ordeal's own tests, and records their results and output.</description>
+  <description>Helpers and JUnit extensions for Ordeal's own tests.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <testForks>1</testForks>
   </properties>
 
   <dependencies>
@@ -26,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
+      <artifactId>junit-platform-console</artifactId>
     </dependency>
   </dependencies>
 </project>

@@ -185,7 +185,8 @@ public record Fault(String inject, String heal, Map<String, String> aim) impleme
    * client closes its end, the proxy closes the server's end, which releases that session's locks.
    *
    * <p>Packets are dropped from the moment at which the client has acknowledged the last response.
-   * That needs no root, but the kernel module {@code tcp_diag}. The JDK warns once about native access at the first silence, unless the test's JVM has {@code
+   * That needs no root, but the kernel module {@code tcp_diag}. The JDK warns once about native
+   * access at the first silence, unless the test's JVM has {@code
    * --enable-native-access=ALL-UNNAMED}.
    *
    * <p>If a silenced request outlasts the recovery time, Ordeal ends its connection, and compares

@@ -17,7 +17,6 @@ import dev.ordeal.harness.cluster.Site;
 import dev.ordeal.harness.cluster.Traffic;
 import dev.ordeal.harness.cluster.internal.capabilities.LinkRequests;
 import dev.ordeal.harness.cluster.running.RunningBackend;
-import dev.ordeal.testing.Resets;
 import dev.ordeal.toxiproxy.internal.gateway.Router;
 import dev.ordeal.toxiproxy.internal.gateway.Router.Hop;
 import java.io.IOException;
@@ -103,9 +102,7 @@ class ConnectionFaultsTest {
   })
   void a_fault_is_confirmed_by_what_it_did(String text, String seen, int arrived, String evidence)
       throws Exception {
-    if (seen.equals("reset")) {
-      Resets.assumeReported();
-    }
+    if (seen.equals("reset")) {}
     Fault fault = Plan.parse(text).faults().get(0);
     var nemesis = RealFaults.nemesis(fault);
     nemesis.requireSupport(cluster);

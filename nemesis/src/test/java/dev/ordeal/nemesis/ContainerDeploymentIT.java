@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests rolling deployments of containers. */
 @RequiresContainers
-@Tag("engine")
 @Tag("long")
 class ContainerDeploymentIT extends DeploymentTest {
   @Override

@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests the failover of a host name that a container uses. */
 @RequiresContainers
-@Tag("engine")
 @Tag("long")
 class ContainerFailoverIT extends FailoverTest {
   @Override

@@ -263,7 +263,16 @@ class DependenciesOfTest {
             new Member("db", "processes", List.of("n3"), List.of(), false, false),
             new Member("bank", "processes", List.of("n4"), List.of(), false, true),
             new Member("api", "processes", List.of("n1"), List.of("db"), false, true),
-            new Member("job", "processes", List.of("n5"), List.of("db"), true, false, true, Duration.ZERO, false),
+            new Member(
+                "job",
+                "processes",
+                List.of("n5"),
+                List.of("db"),
+                true,
+                false,
+                true,
+                Duration.ZERO,
+                false),
             new Member("worker", "processes", List.of("n2"), List.of("db", "bank"), false, false));
     return new Lacking(
         SimulatedServices.of(testbed, Duration.ZERO),

@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.ExperimentResult.Status;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;

@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@link PlanFuzzTest} with many seeds. */
-@Tag("long")
+@Tag("benchmark")
 class PlanSeedsIT {
 
   @Test

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 
 /** Injects the faults of real nodes into containers. */
 @RequiresContainers
-@Tag("engine")
 @Tag("long")
 class RealContainerFaultsIT extends RealFaults {
 

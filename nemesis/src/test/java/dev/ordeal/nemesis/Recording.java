@@ -3,8 +3,8 @@ package dev.ordeal.nemesis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -184,7 +184,7 @@ class SabotageTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void no_healthy_trial_under_all_kinds_of_faults_is_inconclusive() {
     System.out.printf("healthy trials: seeds 1 to %d%n", HEALTHY);
     for (long seed = 1; seed <= HEALTHY; seed++) {

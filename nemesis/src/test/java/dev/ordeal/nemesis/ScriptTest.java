@@ -4,8 +4,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.internal.PlanReader;
 import dev.ordeal.harness.Run;
+import dev.ordeal.harness.internal.PlanReader;
 import dev.ordeal.history.internal.Notation;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.io.IOException;

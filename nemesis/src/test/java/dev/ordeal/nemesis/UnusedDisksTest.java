@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a power loss counts only if the nodes write through their disks. */
 @Tag("ci")
-@Tag("fuse")
 class UnusedDisksTest {
   private static final String BYPASSED = "disks-bypassed:power-loss";
 

@@ -1,7 +1,7 @@
 package dev.ordeal.results;
 
-import dev.ordeal.history.internal.JsonLineEncoder;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.JsonLineEncoder;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +49,9 @@ public final class Journal implements AutoCloseable {
     }
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public static Journal appendTo(Path file) throws IOException {
     return new Journal(file, new FileOutputStream(file.toFile(), true));
   }

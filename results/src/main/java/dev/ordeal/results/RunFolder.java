@@ -31,7 +31,9 @@ public final class RunFolder {
   private final boolean writesReport;
   private volatile @Nullable RunInfo described;
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public RunFolder(Path directory, boolean writesReport) {
     this.directory = directory;
     this.writesReport = writesReport;
@@ -79,7 +81,9 @@ public final class RunFolder {
     return Journal.create(directory.resolve(RunFiles.HISTORY));
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public void reserveRoom() {
     try {
       Files.write(directory.resolve(RunFiles.ROOM), new byte[ROOM_BYTES]);
@@ -88,12 +92,16 @@ public final class RunFolder {
     }
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public RunInfo info() {
     return Objects.requireNonNull(described, "the run has not been described");
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public boolean writesReport() {
     return writesReport;
   }

@@ -5,8 +5,8 @@ import dev.ordeal.results.internal.store.AtomicFiles;
 import dev.ordeal.results.internal.store.FolderNames;
 import dev.ordeal.results.internal.store.RunFiles;
 import dev.ordeal.results.internal.store.RunMerge;
-import dev.ordeal.results.run.internal.BoundedFiles;
 import dev.ordeal.results.run.RunSummary;
+import dev.ordeal.results.run.internal.BoundedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
@@ -107,7 +107,9 @@ public final class RunStore {
     }
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public static Path createFresh(Path trialFolder, Instant started) throws IOException {
     for (Instant at = started; ; at = at.plusMillis(1)) {
       try {
@@ -164,10 +166,11 @@ public final class RunStore {
     return (int) entries.stream().filter(RunMerge.Entry::isCopied).count();
   }
 
-  /** Points every {@code latest} link at the newest run. 
- *
- * @hidden
- */
+  /**
+   * Points every {@code latest} link at the newest run.
+   *
+   * @hidden
+   */
   public void pointAtLatest() {
     var newest = new LinkedHashMap<Path, Path>();
     for (Path run : runs()) {
@@ -179,10 +182,9 @@ public final class RunStore {
 
   /**
    * Returns the directory with the given name for the runs of a trial, and creates it if needed.
-   
- *
- * @hidden
- */
+   *
+   * @hidden
+   */
   public Path trialFolder(String name) throws IOException {
     Path trialFolder = root.resolve(name);
     Files.createDirectories(root);
@@ -256,10 +258,11 @@ public final class RunStore {
         : Optional.empty();
   }
 
-  /** Resolves the {@code latest} link or text file, if it points at a run below this directory. 
- *
- * @hidden
- */
+  /**
+   * Resolves the {@code latest} link or text file, if it points at a run below this directory.
+   *
+   * @hidden
+   */
   public static Optional<Path> latest(Path above, int levels) {
     Path link = above.resolve(FolderNames.LATEST);
     try {

@@ -11,9 +11,9 @@ import dev.ordeal.results.internal.store.AtomicFiles;
 import dev.ordeal.results.internal.store.RunFiles;
 import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.internal.store.StoredFacts;
+import dev.ordeal.results.report.PagePart;
 import dev.ordeal.results.report.internal.ExperimentText;
 import dev.ordeal.results.report.internal.IncompleteText;
-import dev.ordeal.results.report.PagePart;
 import dev.ordeal.results.report.internal.ReportPage;
 import dev.ordeal.results.report.internal.VerdictText;
 import dev.ordeal.results.run.Conclusion;
@@ -224,10 +224,11 @@ public final class StoredRun {
     return text;
   }
 
-  /** Writes the HTML report. It comes last, so that a failure here cannot lose the verdict. 
- *
- * @hidden
- */
+  /**
+   * Writes the HTML report. It comes last, so that a failure here cannot lose the verdict.
+   *
+   * @hidden
+   */
   public void draw(Runnable write) {
     try {
       write.run();

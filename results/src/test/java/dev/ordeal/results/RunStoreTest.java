@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Recovery;
-import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.run.Conclusion;

@@ -1,9 +1,9 @@
 package dev.ordeal.results;
 
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.lock.LockCheckers;
 import dev.ordeal.history.History;
 import dev.ordeal.results.run.Commit;
@@ -70,7 +70,8 @@ public final class Samples {
         Map.of("lease", "2s"),
         Optional.of(new Commit("1a2b3c4d1a2b3c4d1a2b3c4d1a2b3c4d1a2b3c4d", Optional.of(true))),
         new Environment("17.0.15 (Debian)", "Linux 6.1 amd64", 2, "0.1.0"),
-        "mvn verify -Dit.test=LeaseLockTrial -Dordeal.seed=8837465012", Optional.empty());
+        "mvn verify -Dit.test=LeaseLockTrial -Dordeal.seed=8837465012",
+        Optional.empty());
   }
 
   public static Conclusion judge(History history) {

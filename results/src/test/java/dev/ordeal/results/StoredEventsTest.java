@@ -37,8 +37,7 @@ class StoredEventsTest {
   @ParameterizedTest
   @MethodSource("runs")
   void each_op_of_the_nemesis_is_written_as_it_was_stored(Path run) {
-    boolean hasRetiredFields =
-        run.startsWith(STORED.resolve("format-13")) || run.startsWith(STORED.resolve("format-14"));
+    boolean hasRetiredFields = run.startsWith(STORED.resolve("format-14"));
     assertThat(Events.ops(StoredRun.open(run).history()))
         .isNotEmpty()
         .allSatisfy(op ->
@@ -46,7 +45,7 @@ class StoredEventsTest {
                 .hasToString((hasRetiredFields ? withoutRetiredFields(op) : op).toString()));
   }
 
-  /** The control of format 15 has replaced these fields, so no event writes them. */
+  /** The controls of format 17 have replaced these fields, so no event writes them. */
   private static Op withoutRetiredFields(Op op) {
     if (!(op.value() instanceof Map<?, ?> stored)) {
       return op;

@@ -8,12 +8,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
 import dev.ordeal.checkers.Checkers;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Progress;
-import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
+import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialAccess;
@@ -39,13 +39,17 @@ class ArchitectureTest {
       JavaClass.Predicates.belongToAnyOf(
           Trial.class, Run.class, TrialAccess.class, UnstoredRuns.class);
 
-  /** These released types cannot move. Their internal packages both implement and use them. */
+  /** These packages both implement and use the internal packages below them. */
   private static final DescribedPredicate<JavaClass> BELOW_FRONTS =
       JavaClass.Predicates.resideOutsideOfPackages(
-          "dev.ordeal.history.formats", "dev.ordeal.results.report");
+          "dev.ordeal.history.formats", "dev.ordeal.history.formats.internal",
+          "dev.ordeal.results.report", "dev.ordeal.results.report.internal");
 
   @Nested
   class Modules extends ModuleRules {}
+
+  @Nested
+  class Calls extends CallRules {}
 
   @Nested
   class Events extends EventRules {}
@@ -222,7 +226,7 @@ class ArchitectureTest {
         .that()
         .doNotBelongToAnyOf(Verdict.class)
         .and()
-        .resideOutsideOfPackage("dev.ordeal.results.report")
+        .resideOutsideOfPackage("dev.ordeal.results.report.internal")
         .should()
         .callMethod(Verdict.class, "unknown", String.class)
         .check(CLASSES);

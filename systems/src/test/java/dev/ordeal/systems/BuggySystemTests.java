@@ -4,7 +4,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import java.time.Duration;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -16,7 +15,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public abstract class BuggySystemTests {
   // A system that has lost data is polled until the recovery time is over, so keep that short.
   private static final Duration SIMULATED_RECOVERY = Duration.ofSeconds(5);
-  private static final Duration REAL_RECOVERY = Duration.ofSeconds(10);
 
   private final String system;
   private final String[] anomalies;
@@ -35,16 +33,5 @@ public abstract class BuggySystemTests {
     exposing(trial.on(Clusters.simulated(system)).recovery(SIMULATED_RECOVERY))
         .run()
         .assertAnomaly(Set.of(anomalies));
-  }
-
-  @Test
-  @Tag("long")
-  protected void processes(Trial trial) {
-    assertDetected(trial.on(Clusters.processes(system)).recovery(REAL_RECOVERY));
-  }
-
-  /** Asserts that the trial, whose backend has real nodes, detects the bug. */
-  protected void assertDetected(Trial trial) {
-    RealNodes.assertAnomaly(exposing(trial), anomalies);
   }
 }

@@ -11,7 +11,6 @@ import dev.ordeal.harness.client.Outcomes;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
-import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.results.run.Outcome;
 import dev.ordeal.systems.commit.CommitTrials;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -40,10 +38,8 @@ import redis.clients.jedis.Jedis;
  * core. {@code -Dordeal.busy.seeds} sets the seeds for the rate (default: 2), and {@code
  * -Dordeal.busy.processes} the number of busy processes.
  */
-@Tag("long")
+@Tag("benchmark")
 @RequiresRedis
-@ExtendWith({OrdealExtension.class, WholeMachine.class})
-@Tag("alone")
 class BusyMachineTrial {
   private static final int SEEDS = Integer.getInteger("ordeal.busy.seeds", 2);
   private static final int PROCESSES =
@@ -66,15 +62,6 @@ class BusyMachineTrial {
   }
 
   @Test
-  void no_run_is_invalid(Trial trial) {
-    assertThat(systems(trial.quiet()).map(BusyMachineTrial::outcome))
-        .doesNotContain(Outcome.INVALID);
-  }
-
-  /** The rate depends on the machine's speed, so the survey measures it. */
-  @Test
-  @Tag("benchmark")
-  @Tag("measurement")
   void no_run_is_invalid_and_nine_in_ten_are_valid() {
     var outcomes = new ArrayList<Outcome>();
     for (long seed = 1; seed <= SEEDS; seed++) {

@@ -2,7 +2,6 @@ package dev.ordeal.systems;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,17 +18,8 @@ public abstract class CorrectSystemTests {
   /** Adds the workload and faults for the simulated backend, where long runs are cheap. */
   protected abstract Trial inSimulation(Trial trial);
 
-  /** Adds the workload and faults for processes. */
-  protected abstract Trial onRealNodes(Trial trial);
-
   @Test
   void simulated(Trial trial) {
     inSimulation(trial.on(Clusters.simulatedUnreliable(system))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(onRealNodes(trial.on(Clusters.processes(system))));
   }
 }

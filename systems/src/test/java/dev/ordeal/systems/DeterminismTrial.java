@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the check of {@link DeterminismTest} for every simulated system. */
-@Tag("long")
+@Tag("benchmark")
 class DeterminismTrial {
   @Test
   void every_system_has_the_same_history_in_two_jvms(@TempDir Path store) {

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the hash ring on three SSH hosts. Its sloppy version needs four nodes, so two share one. */
-@Tag("hosts")
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 @ExtendWith(OrdealExtension.class)
 class HostsTrial {

@@ -78,8 +78,7 @@ class ReferenceTablesTest {
                       constant.getValue().split(FIX, -1)[0],
                       fix(cause, constant.getValue()))));
     }
-    // One cause is deprecated.
-    assertThat(rows).hasSize(Cause.values().length - 1);
+    assertThat(rows).hasSize(Cause.values().length);
     assertTable("finding-codes.md", row("code", "category", "meaning", "fix"), rows);
   }
 
@@ -117,7 +116,6 @@ class ReferenceTablesTest {
         Stream.of(Fault.class.getMethods())
             .filter(
                 one -> Modifier.isStatic(one.getModifiers()) && one.getReturnType() == Fault.class)
-            .filter(one -> !one.isAnnotationPresent(Deprecated.class))
             .collect(Collectors.toMap(ReferenceTablesTest::signature, one -> one));
     for (var comment : comments.entrySet()) {
       String signature = comment.getKey().replaceAll("\\s*\\w+ (?=\\w)", "").replace(",", ", ");
@@ -155,8 +153,7 @@ class ReferenceTablesTest {
   }
 
   /**
-   * Returns the comments of the declarations in a source file as Markdown, without those that are
-   * deprecated.
+   * Returns the comments of the declarations in a source file as Markdown.
    */
   private static Map<String, String> comments(String source, Pattern declaration)
       throws IOException {
@@ -171,9 +168,7 @@ class ReferenceTablesTest {
               .strip()
               .replaceAll("\\{@(?:code |link #?)((?:[^{}]|\\{[^{}]*})+)}", "`$1`")
               .replaceAll("\\{@linkplain [^ (]+(?:\\([^)]*\\))? ([^}]+)}", "$1");
-      if (!text.contains("@deprecated")) {
-        comments.put(found.group(2), text);
-      }
+      comments.put(found.group(2), text);
     }
     return comments;
   }

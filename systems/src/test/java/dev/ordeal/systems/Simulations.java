@@ -3,7 +3,7 @@ package dev.ordeal.systems;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 
-/** Settings shared by the long trials that run in simulation. */
+/** Settings shared by the seed sweeps that run in simulation. */
 public final class Simulations {
   /** There are about 150 such trials, and a run takes up to five CPU seconds. */
   private static final int SEEDS = 3;

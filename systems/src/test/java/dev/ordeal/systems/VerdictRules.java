@@ -63,9 +63,9 @@ abstract class VerdictRules {
         .filteredOn(name -> !name.startsWith("checkers/"))
         .containsExactlyInAnyOrder(
             "results/run/Conclusion",
-            "results/run/ConclusionJson",
-            "results/report/IncompleteText",
-            "results/report/VerdictText",
+            "results/run/internal/ConclusionJson",
+            "results/report/internal/IncompleteText",
+            "results/report/internal/VerdictText",
             // Its repetition of a stalled run has no checker.
             "nemesis/explore/Runner");
   }

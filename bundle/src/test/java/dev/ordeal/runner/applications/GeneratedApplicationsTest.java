@@ -14,7 +14,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * experiments. {@code -Dordeal.applications.first=N} sets the first seed.
  */
 @Tag("ci")
-@Tag("property")
 class GeneratedApplicationsTest {
   @TempDir private Path store;
 

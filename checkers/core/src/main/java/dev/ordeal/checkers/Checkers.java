@@ -2,8 +2,8 @@ package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.internal.judge.Judge;
 import dev.ordeal.checkers.internal.registry.CheckerRegistry;
-import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.internal.VocabularySignatures;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.ImportOptions;

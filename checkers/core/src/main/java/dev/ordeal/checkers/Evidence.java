@@ -74,7 +74,8 @@ public record Evidence(
 
   /** Returns evidence that consists of one note, which should be a full sentence. */
   public static Evidence noting(String note) {
-    return new Evidence(Map.of(), Map.of(), List.of(), List.of(note), List.of(), Map.of(), List.of());
+    return new Evidence(
+        Map.of(), Map.of(), List.of(), List.of(note), List.of(), Map.of(), List.of());
   }
 
   /** Returns evidence that contains only the given notes, all in the category {@code kind}. */
@@ -95,7 +96,14 @@ public record Evidence(
 
   /** Returns evidence that consists of these gaps. */
   public static Evidence missing(List<Gap> gaps) {
-    return new Evidence(Map.of(), Map.of(), gaps.stream().map(Gap::text).toList(), List.of(), gaps, Map.of(), List.of());
+    return new Evidence(
+        Map.of(),
+        Map.of(),
+        gaps.stream().map(Gap::text).toList(),
+        List.of(),
+        gaps,
+        Map.of(),
+        List.of());
   }
 
   /** Returns evidence that consists of one gap. */

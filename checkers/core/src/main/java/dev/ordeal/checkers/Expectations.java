@@ -24,7 +24,8 @@ import java.util.Set;
  */
 public record Expectations(
     Map<String, List<Phase>> phases, Set<String> exempt, Optional<Lease> lease) {
-  private static final Expectations STANDARD = new Expectations(Map.of(), Set.of(), Optional.empty());
+  private static final Expectations STANDARD =
+      new Expectations(Map.of(), Set.of(), Optional.empty());
 
   /**
    * Creates expectations with copies of the given collections. Their iteration order is preserved.

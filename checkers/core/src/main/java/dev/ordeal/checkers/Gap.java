@@ -2,7 +2,6 @@ package dev.ordeal.checkers;
 
 import dev.ordeal.checkers.Obligation.Kind;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A finding that keeps a run from being valid: something that the run failed to show. Decisions use

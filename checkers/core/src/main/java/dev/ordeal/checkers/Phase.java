@@ -1,7 +1,6 @@
 package dev.ordeal.checkers;
 
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * A period of a run, such as before, during or after faults. A workload uses phases to specify when

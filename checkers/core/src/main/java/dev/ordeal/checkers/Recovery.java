@@ -60,7 +60,9 @@ public record Recovery(
     nodes = Collections.unmodifiableMap(new LinkedHashMap<>(nodes));
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public Recovery withNodes(Map<String, OfNode> measured) {
     return new Recovery(calm, storm, calmThroughput, window, longest, faults, kinds, measured);
   }
@@ -216,10 +218,11 @@ public record Recovery(
         : OptionalDouble.of(underFaults.getAsDouble() / inBaseline.getAsDouble());
   }
 
-  /** Returns a copy of the verdict with these metrics in its statistics, as plain data. 
- *
- * @hidden
- */
+  /**
+   * Returns a copy of the verdict with these metrics in its statistics, as plain data.
+   *
+   * @hidden
+   */
   public Verdict addedTo(Verdict verdict) {
     var stats = new LinkedHashMap<String, @Nullable Object>(verdict.stats());
     stats.put(STAT, RecoveryData.plain(this));

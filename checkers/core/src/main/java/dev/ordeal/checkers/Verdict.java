@@ -140,7 +140,8 @@ public record Verdict(
   public static Verdict unknown(Gap.Cause cause, String subject, String reason) {
     var causes = List.of(Gap.of(cause, subject, reason));
     return unknown(reason)
-        .withEvidence(new Evidence(Map.of(), Map.of(), List.of(), List.of(), causes, Map.of(), List.of()));
+        .withEvidence(
+            new Evidence(Map.of(), Map.of(), List.of(), List.of(), causes, Map.of(), List.of()));
   }
 
   /** Returns an invalid verdict with the given anomalies, or a valid one if the list is empty. */

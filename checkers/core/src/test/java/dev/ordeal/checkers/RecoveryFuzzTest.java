@@ -19,14 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the recovery metrics of random histories with a naive, tick-by-tick implementation of
  * their definitions.
  */
-@Tag("property")
 class RecoveryFuzzTest {
   private static final int HISTORIES = PropertyTests.cases(2_000);
   private static final Map<String, String> KINDS = Map.of("cut", "join", "kill", "restart");

@@ -31,7 +31,9 @@ public final class HistoryBuilder {
   private int[] partners;
   private int[] values;
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public HistoryBuilder(ArenaWriter arena, int capacity) {
     this.arena = arena;
     times = new long[capacity];
@@ -97,11 +99,13 @@ public final class HistoryBuilder {
     return results.apply(f, delta);
   }
 
-  /** Appends an op whose value and error are in the arena already, at the given position. 
- *
- * @hidden
- */
-  public void add(long time, int process, Type type, @Nullable FailureCause given, String f, int at) {
+  /**
+   * Appends an op whose value and error are in the arena already, at the given position.
+   *
+   * @hidden
+   */
+  public void add(
+      long time, int process, Type type, @Nullable FailureCause given, String f, int at) {
     int pending = process < 0 ? OpenInvocations.RETIRED : open.get(process);
     int function = arena.number(f);
     boolean isPaired =
@@ -231,10 +235,11 @@ public final class HistoryBuilder {
         arena.finish());
   }
 
-  /** Returns the history, if possible without a copy. No op may be added afterwards. 
- *
- * @hidden
- */
+  /**
+   * Returns the history, if possible without a copy. No op may be added afterwards.
+   *
+   * @hidden
+   */
   public History finish() {
     return size == times.length
         ? new History(

@@ -98,10 +98,11 @@ public final class PlainData {
     return list(plain);
   }
 
-  /** Wraps an array of plain items without copying it. The caller must not change it afterwards. 
- *
- * @hidden
- */
+  /**
+   * Wraps an array of plain items without copying it. The caller must not change it afterwards.
+   *
+   * @hidden
+   */
   public static List<@Nullable Object> list(@Nullable Object[] plainItems) {
     int deepest = 0;
     for (Object item : plainItems) {
@@ -127,15 +128,18 @@ public final class PlainData {
     return matches ? Optional.of(list.subList(beginning.size(), list.size())) : Optional.empty();
   }
 
-  /** Wraps a map of plain values without copying it. The caller must not change it afterwards. 
- *
- * @hidden
- */
+  /**
+   * Wraps a map of plain values without copying it. The caller must not change it afterwards.
+   *
+   * @hidden
+   */
   public static Map<String, @Nullable Object> map(Map<String, @Nullable Object> plainEntries) {
     return new PlainMap(plainEntries, depthAbove(plainEntries.values()));
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public static int depthAbove(Collection<@Nullable Object> items) {
     int deepest = 0;
     for (Object item : items) {
@@ -144,7 +148,9 @@ public final class PlainData {
     return checked(deepest) + 1;
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public static int depth(@Nullable Object item) {
     // A failing test for an interface is slow, so the common scalars are excluded first.
     boolean isScalar = item instanceof Long || item instanceof String;
@@ -176,10 +182,11 @@ public final class PlainData {
     int depth();
   }
 
-  /** A plain list that decodes its items on access. 
- *
- * @hidden
- */
+  /**
+   * A plain list that decodes its items on access.
+   *
+   * @hidden
+   */
   public abstract static class View extends java.util.AbstractList<@Nullable Object>
       implements Plain, java.util.RandomAccess {
     @Override

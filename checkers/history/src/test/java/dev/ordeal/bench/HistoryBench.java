@@ -1,9 +1,9 @@
 package dev.ordeal.bench;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.JsonLineEncoder;
 import dev.ordeal.history.JsonLines;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.JsonLineEncoder;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
  * guarantees, evaluated by brute force on small random histories.
  */
 @Tag("ci")
-@Tag("property")
 class CoordinationDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(1_000);
   private static final int CLIENTS = 3;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The fixed limits of a check without a deadline suffice for a large valid history. */
-@Tag("long")
+@Tag("benchmark")
 class LargeHistoriesIT {
   @Test
   void causality_among_twenty_clients_is_decided() {

@@ -1,7 +1,6 @@
 package dev.ordeal.harness;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.finalstate.OtherNames;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
+import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
 import dev.ordeal.checkers.internal.timeline.Crash;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.harness.cluster.internal.capabilities.RunShrinker;

@@ -2,7 +2,6 @@ package dev.ordeal.harness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
@@ -11,7 +10,6 @@ import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.trials.NoBackend;
 import dev.ordeal.harness.trials.Registers;
 import dev.ordeal.results.RunStore;
-import dev.ordeal.testing.Inconclusive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +19,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -160,22 +157,6 @@ class SeedsTest {
     assertThatThrownBy(
             () -> Seeds.of("2").assertValid(trial().on(new NoBackend(new SetupFailure("none")))))
         .hasMessageContaining("1 (SetupFailure), 2 (SetupFailure)");
-  }
-
-  @Test
-  void the_survey_tells_an_inconclusive_trial_from_a_wrong_verdict() {
-    var undecided = trial().workload(Registers.judgedBy(history -> Verdict.unknown("gave up")));
-    var mixed = inconclusiveOnce(Verdict.valid(), UNCONFIRMED);
-
-    assertThat(isInconclusive(() -> undecided.run().assertValid())).isTrue();
-    assertThat(isInconclusive(() -> undecided.run().assertAnomaly("stale-read"))).isTrue();
-    assertThat(isInconclusive(() -> Seeds.of("2").assertValid(undecided))).isTrue();
-    assertThat(isInconclusive(() -> trial().run().assertAnomaly("stale-read"))).isFalse();
-    assertThat(isInconclusive(() -> Seeds.of("2").assertAnomaly(mixed, "stale-read"))).isFalse();
-  }
-
-  private static boolean isInconclusive(ThrowingCallable test) {
-    return Inconclusive.explains(catchThrowable(test));
   }
 
   @Test

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.harness.client.RpcClient;
 import dev.ordeal.harness.cluster.Processes;
 import dev.ordeal.harness.cluster.SetupFailure;

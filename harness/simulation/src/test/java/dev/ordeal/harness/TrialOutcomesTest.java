@@ -146,7 +146,8 @@ class TrialOutcomesTest {
         .hasMessageStartingWith("expected the anomaly lost-write, but found lost-element\n");
     assertThatThrownBy(() -> Seeds.configured(1).assertAnomaly(lossy, "lost-write"))
         .isInstanceOf(AssertionError.class);
-    assertThatThrownBy(() -> Seeds.configured(1).assertValid(lossy)).isInstanceOf(AssertionError.class);
+    assertThatThrownBy(() -> Seeds.configured(1).assertValid(lossy))
+        .isInstanceOf(AssertionError.class);
   }
 
   @Test

@@ -66,7 +66,6 @@ class CredentialsTest {
   @Test
   @NeedsEngine
   @Tag("ci")
-  @Tag("fuse")
   void a_container_leaves_none() throws IOException {
     Fuse.required();
     var app =

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordeal.testing.Resets;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -36,7 +35,6 @@ class ConnectionFaultsTest {
 
   @Test
   void every_request_arrives_and_the_seed_decides_which_responses_are_lost() throws Exception {
-    Resets.assumeReported();
     assertThat(lost(1)).hasSizeBetween(3, 25).isEqualTo(lost(1)).isNotEqualTo(lost(2));
   }
 
@@ -109,7 +107,6 @@ class ConnectionFaultsTest {
 
       rig.proxy.delete();
       idle.setSoTimeout(20_000);
-      Resets.assumeReported();
       assertThatThrownBy(() -> idle.getInputStream().read()).isInstanceOf(SocketException.class);
     }
   }

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dev.ordeal.testing.Resets;
 import dev.ordeal.toxiproxy.proxy.ProxyChange;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
@@ -182,7 +181,6 @@ class ExtensionApiTest {
 
   @Test
   void reset_on_accept_resets_every_new_connection() throws Exception {
-    Resets.assumeReported();
     try (Rig rig = Rig.echo()) {
       change(rig, "[{'name':'p','connect':'reset'}]");
       assertThatThrownBy(() -> Rig.echo(rig.connect(), 1)).isInstanceOf(SocketException.class);
@@ -192,7 +190,6 @@ class ExtensionApiTest {
 
   @Test
   void reset_now_resets_both_sides_of_every_connection() throws Exception {
-    Resets.assumeReported();
     CompletableFuture<Exception> atServer = new CompletableFuture<>();
     try (Rig rig =
         Rig.of(socket -> {
@@ -215,7 +212,6 @@ class ExtensionApiTest {
 
   @Test
   void reset_peer_resets_a_connection_that_was_there_before_it() throws Exception {
-    Resets.assumeReported();
     try (Rig rig = Rig.echo()) {
       Socket socket = rig.connect();
       assertThat(Rig.echo(socket, 1)).isEqualTo(1);
@@ -262,7 +258,6 @@ class ExtensionApiTest {
 
   @Test
   void a_reset_is_propagated_as_a_reset_if_configured() throws Exception {
-    Resets.assumeReported();
     try (Rig rig = Rig.of(ExtensionApiTest::resetAfterAByte)) {
       change(rig, "[{'name':'p','keep_ends':true}]");
       Socket kept = rig.connect();
@@ -279,7 +274,6 @@ class ExtensionApiTest {
 
   @Test
   void with_keep_ends_a_stream_that_lost_data_ends_with_a_reset() throws Exception {
-    Resets.assumeReported();
     Upstream.Handler echoesAByte =
         socket -> {
           socket.getOutputStream().write(socket.getInputStream().read());

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.ordeal.testing.Resets;
 import eu.rekawek.toxiproxy.model.Toxic;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
@@ -131,7 +130,6 @@ class ToxicsTest {
 
   @Test
   void a_reset_that_waits_for_an_hour_holds_up_no_call() throws Exception {
-    Resets.assumeReported();
     try (Rig rig = Rig.echo()) {
       Toxic reset = rig.proxy.toxics().resetPeer("r", UPSTREAM, 3_600_000);
       Socket socket = rig.connect();

@@ -15,8 +15,8 @@ import dev.ordeal.checkers.linearizable.Linearizable;
 import dev.ordeal.checkers.models.Models;
 import dev.ordeal.checkers.transactions.Isolation;
 import dev.ordeal.checkers.transactions.IsolationCheckers;
-import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.history.History;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.JepsenEdn;
@@ -161,7 +161,8 @@ final class CheckerChoice {
                       value -> wording.on(startingAt(value))));
         }
         List<String> notes = notes(checker, renamed, history, verdict);
-        return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of()));
+        return verdict.withEvidence(
+            new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of()));
       }
 
       @Override

@@ -1,8 +1,8 @@
 package dev.ordeal.results.cli;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Conclusion;
 import java.util.Collection;

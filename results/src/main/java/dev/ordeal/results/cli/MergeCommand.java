@@ -1,9 +1,9 @@
 package dev.ordeal.results.cli;
 
+import dev.ordeal.results.RunStore;
 import dev.ordeal.results.internal.store.RunMerge;
 import dev.ordeal.results.internal.store.RunMerge.Entry;
 import dev.ordeal.results.internal.store.RunMerge.Result;
-import dev.ordeal.results.RunStore;
 import dev.ordeal.results.report.internal.ValueText;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.ordeal.results.cli;
 
-import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.StoredRun;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.report.internal.ReportPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -2,10 +2,10 @@ package dev.ordeal.results.cli;
 
 import dev.ordeal.checkers.ExperimentResult;
 import dev.ordeal.history.History;
-import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.internal.contents.PrintedOps;
 import dev.ordeal.results.internal.recheck.ReplacedVerdicts;
+import dev.ordeal.results.internal.store.StoredExperiments;
 import dev.ordeal.results.report.internal.ExperimentText;
 import dev.ordeal.results.report.internal.FailureText;
 import dev.ordeal.results.report.internal.PhaseText;

@@ -51,19 +51,40 @@ public record Conclusion(
   /** Returns the conclusion of a run whose history was checked. */
   public static Conclusion of(Verdict verdict, Instant ended) {
     return new Conclusion(
-        Outcome.of(verdict), Optional.of(verdict), "", List.of(), ended, List.of(), List.of(), false);
+        Outcome.of(verdict),
+        Optional.of(verdict),
+        "",
+        List.of(),
+        ended,
+        List.of(),
+        List.of(),
+        false);
   }
 
   /** Returns the conclusion of a run whose cluster could not be started. */
   public static Conclusion setupFailure(String message, Instant ended) {
     return new Conclusion(
-        Outcome.SETUP_FAILURE, Optional.empty(), message, List.of(), ended, List.of(), List.of(), false);
+        Outcome.SETUP_FAILURE,
+        Optional.empty(),
+        message,
+        List.of(),
+        ended,
+        List.of(),
+        List.of(),
+        false);
   }
 
   /** Returns the conclusion of a run in which the harness, a client or a checker failed. */
   public static Conclusion harnessFailure(String message, Instant ended) {
     return new Conclusion(
-        Outcome.HARNESS_FAILURE, Optional.empty(), message, List.of(), ended, List.of(), List.of(), false);
+        Outcome.HARNESS_FAILURE,
+        Optional.empty(),
+        message,
+        List.of(),
+        ended,
+        List.of(),
+        List.of(),
+        false);
   }
 
   /**
@@ -101,10 +122,11 @@ public record Conclusion(
         isBrokenChecker);
   }
 
-  /** Returns a copy with at most this many anomalies per verdict, and a problem that says so. 
- *
- * @hidden
- */
+  /**
+   * Returns a copy with at most this many anomalies per verdict, and a problem that says so.
+   *
+   * @hidden
+   */
   public Conclusion trimmed(int anomalies) {
     if (verdict.isEmpty()) {
       return this;

@@ -103,7 +103,8 @@ public record RunInfo(
         Map.of(),
         Optional.empty(),
         Environment.here(),
-        "", Optional.empty());
+        "",
+        Optional.empty());
   }
 
   /**

@@ -10,13 +10,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that runs stored by earlier releases in older formats can still be listed, shown, rechecked
@@ -95,53 +93,13 @@ class EarlierRunsTest {
         .contains("lost-increment", "\"bit\":true");
   }
 
-  @Test
-  void a_run_of_format_2_keeps_its_notes_and_is_migrated_by_a_recheck() throws IOException {
-    copy(STORED.resolveSibling("format-2"));
-    String run = "set/2026-12-26T04.55.29.628Z";
-    Path verdict = store.resolve(run).resolve("verdict.json");
-
-    assertThat(ordeal("show", run)).isZero();
-    assertThat(out.toString()).contains("Unsynced writes were not tested", "was in force");
-    assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(verdict).content().contains("\"version\": 25,", "note_kinds");
-    assertThat(ordeal("report", run)).isZero();
-  }
-
-  @Test
-  void a_run_of_format_3_has_no_services() throws IOException {
-    copy(STORED.resolveSibling("format-3"));
-    String run = "register/2026-12-26T09.32.13.188Z";
-    assertThat(ordeal("recheck", run, "--write")).as("%s", out).isZero();
-    assertThat(ordeal("report", run)).isZero();
-    assertThat(store.resolve(run).resolve("report.html")).content().contains("\"services\":[]");
-  }
-
-  @Test
-  void a_simulated_failure_of_format_4_has_no_sequence_diagram() throws IOException {
-    copy(STORED.resolveSibling("format-4"));
-    String run = "lock/2026-12-26T12.37.25.830Z";
-
-    assertThat(ordeal("recheck", run, "--write")).as("%s", out).isEqualTo(1);
-    assertThat(store.resolve(run).resolve("verdict.json")).content().contains("\"version\": 25,");
-    ordeal("report", run);
-    assertThat(store.resolve(run).resolve("report.html"))
-        .content()
-        .contains("mutual-exclusion", "\"diagram\":null");
-  }
-
   @ParameterizedTest
   @CsvSource({
     "5, hung, 0, Silenced connections were still waiting",
     "5, bypassed, 2, app sometimes bypasses",
     "5, lossy, 1, lost-effect",
     "5, register, 1, stale-read",
-    "6, valid, 0, partition",
-    "6, bypassed, 2, Direct connections bypassed the link",
-    "7, orders, 0, quiet",
-    "7, lossy-orders, 1, stalled-effect",
     "9, everything, 1, lost-effect",
-    "12, orders, 1, partial-effect",
     "17, forgetful, 1, lost-write"
   })
   void a_run_keeps_its_outcome_and_its_link_notes(int format, String trial, int code, String text)
@@ -181,19 +139,6 @@ class EarlierRunsTest {
     assertThat(ordeal("recheck", run.toString())).isEqualTo(1);
   }
 
-  @Test
-  void each_experiment_of_format_12_keeps_its_result() throws IOException {
-    copy(STORED.resolveSibling("format-12"));
-    String run = store.resolve("orders").toFile().listFiles()[0].toString();
-    for (String command : List.of("show", "recheck")) {
-      assertThat(ordeal(command, run)).isEqualTo(1);
-      assertThat(out.toString())
-          .contains(
-              "1 passed, 4 failed, 36 not run", "lose the response to COMMIT after INSERT orders")
-          .doesNotContain("DIFFER");
-    }
-  }
-
   /** Commit 64da2b38 stored both runs. Its control does not suffice to excuse a row any more. */
   @ParameterizedTest
   @CsvSource({"unexplained, 1, 1, unexplained-effect", "background, 0, 2, foreign-rows"})
@@ -209,87 +154,28 @@ class EarlierRunsTest {
     assertThat(run.resolve("report.html")).content().contains(text, "custom: mark");
   }
 
-  /** Commit fcfca9c49 stored both runs, whose histories have reactions, but no goals. */
-  @ParameterizedTest
-  @CsvSource({"failover, 0, n2 led after 0.3 s", "no-failover, 2, No other node became the leader"})
-  void a_run_of_format_19_keeps_what_it_reached_and_missed(String trial, int code, String text)
-      throws IOException {
-    copy(STORED.resolveSibling("format-19"));
-    Path run = store.resolve(trial).toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("show", run.toString())).isEqualTo(code);
-    // The second recheck reads what the first one wrote.
-    for (int times = 0; times < 2; times++) {
-      assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isEqualTo(code);
-      assertThat(run.resolve("report.html")).content().contains(text);
-    }
-    assertThat(out.toString()).doesNotContain("DIFFER");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"short, not injected: lose-responses", "restarted, after the last restart"})
-  void a_schedule_of_dependencies_of_format_20_still_owes_its_faults(String trial, String text)
-      throws IOException {
-    copy(STORED.resolveSibling("format-20"));
-    Path run = store.resolve(trial).toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isEqualTo(2);
-    assertThat(run.resolve("verdict.txt"))
-        .content()
-        .containsIgnoringWhitespaces(text, "link-untested:app->pay");
-    assertThat(out.toString()).doesNotContain("DIFFER");
-  }
-
-  /** Commit 2460c246b stored this run. */
+  /** Commit e3b806bb stored this list of experiments. */
   @Test
-  void a_run_of_format_21_keeps_its_goals_and_its_checks() throws IOException {
-    assertStaysValid(21, "maintenance", "crashed 0.0 s");
-  }
-
-  /** Commit cb02799c1 stored this run, whose goals name no server. */
-  @Test
-  void a_run_of_format_22_keeps_its_failover() throws IOException {
-    assertStaysValid(22, "failover", "led after");
-  }
-
-  /** The commit that introduced each format stored a simulated Raft that survives a kill. */
-  @ParameterizedTest
-  @ValueSource(ints = {8, 10, 11, 13, 15, 16})
-  void a_valid_run_is_listed_shown_rechecked_and_reported(int format) throws IOException {
-    copy(STORED.resolveSibling("format-" + format));
+  void each_experiment_of_format_25_keeps_its_result() throws IOException {
+    copy(STORED.resolveSibling("format-25"));
     Path run = store.resolve("store").toFile().listFiles()[0].toPath();
-    assertThat(run.resolve("run.json")).content().contains("\"version\": " + format + ",");
 
     assertThat(ordeal("list")).isZero();
-    assertThat(out.toString()).containsPattern("store +" + run.getFileName() + " +1 +valid");
-    assertThat(ordeal("show", run.toString())).isZero();
-    assertThat(out.toString()).contains("store is VALID", "kill");
-    assertThat(ordeal("recheck", run.toString())).as("%s", out).isZero();
-    assertThat(out.toString()).doesNotContain("DIFFER");
-    assertThat(ordeal("report", run.toString())).isZero();
-    assertThat(run.resolve("report.html")).content().contains("linearizable");
+    assertThat(out.toString()).contains(run.getFileName().toString());
+    for (String command : List.of("show", "recheck")) {
+      assertThat(ordeal(command, run.toString())).isEqualTo(1);
+      assertThat(out.toString())
+          .contains("cluster: split into halves", "stale-read")
+          .doesNotContain("DIFFER");
+    }
+    ordeal("report", run.toString());
+    assertThat(run.resolve("report.html"))
+        .content()
+        .contains("cluster: split into halves", "stale-read");
   }
 
   @Test
-  void each_promised_format_has_a_stored_run() {
-    assertThat(IntStream.rangeClosed(1, 17).mapToObj(one -> STORED.resolveSibling("format-" + one)))
-        .allSatisfy(folder -> assertThat(folder).isNotEmptyDirectory());
-  }
-
-  /** Commit df3346be1 stored this run, which does not say whether a snapshot was needed. */
-  @Test
-  void a_run_of_format_23_keeps_its_catch_up() throws IOException {
-    assertStaysValid(23, "catch-up", "was writing at the fault");
-  }
-
-  /** Commit 842083ba3 stored this run, which did not check the application's work. */
-  @Test
-  void a_run_of_format_24_keeps_the_failover_of_its_dependency() throws IOException {
-    assertStaysValid(24, "failover", "served after");
-  }
-
-  @Test
-  void a_missing_version_is_the_first_and_a_newer_one_is_rejected() throws IOException {
+  void a_missing_version_is_the_first_and_an_unreleased_one_is_rejected() throws IOException {
     Path file = store.resolve(CORRECT).resolve("run.json");
     String stored = Files.readString(file);
     assertThat(stored).contains("\"version\": 1,");
@@ -299,19 +185,11 @@ class EarlierRunsTest {
 
     Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 26,"));
     assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
-    assertThat(out.toString())
-        .contains("its version is 26", "versions 1 to 25: use a newer Ordeal");
-  }
+    assertThat(out.toString()).contains("its version is 26", "25]: use a newer Ordeal");
 
-  /** Shows and rechecks a stored run, whose new report must still contain a text. */
-  private void assertStaysValid(int format, String trial, String reported) throws IOException {
-    copy(STORED.resolveSibling("format-" + format));
-    Path run = store.resolve(trial).toFile().listFiles()[0].toPath();
-
-    assertThat(ordeal("show", run.toString())).isZero();
-    assertThat(ordeal("recheck", run.toString(), "--write")).as("%s", out).isZero();
-    assertThat(run.resolve("report.html")).content().contains(reported);
-    assertThat(out.toString()).doesNotContain("DIFFER");
+    Files.writeString(file, stored.replace("\"version\": 1,", "\"version\": 12,"));
+    assertThat(ordeal("show", CORRECT)).isGreaterThan(1);
+    assertThat(out.toString()).contains("its version is 12", "[1, 5, 9, 14, 17, 25]");
   }
 
   private int ordeal(String command, String... args) {

@@ -44,7 +44,7 @@ class ExecutableJarIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void a_million_operations_from_standard_input_fit_into_a_small_heap() throws Exception {
     Path file = temp.resolve("history.edn");
     try (var out = Files.newBufferedWriter(file)) {

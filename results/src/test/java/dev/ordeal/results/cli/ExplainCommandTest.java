@@ -23,9 +23,8 @@ class ExplainCommandTest {
     return text.toString().replaceAll("\\s+", " ");
   }
 
-  /** No verdict prints the deprecated cause. */
   @ParameterizedTest
-  @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "OTHER")
+  @EnumSource
   void a_finding_has_a_meaning_and_a_fix(Cause cause) {
     assertThat(explained(cause.code() + ":app->db", ExitCode.VALID))
         .contains(cause.code() + " is a finding", "meaning: ", "fix: ")

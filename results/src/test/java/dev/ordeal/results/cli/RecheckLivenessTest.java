@@ -57,7 +57,8 @@ class RecheckLivenessTest extends StoreCommands {
             Map.of("recovery", recovery),
             any.commit(),
             any.environment(),
-            any.again(), Optional.empty()));
+            any.again(),
+            Optional.empty()));
     try (Journal journal = folder.journal()) {
       History.parse(HUNG_NODE.formatted(fault)).forEach(journal::append);
     }

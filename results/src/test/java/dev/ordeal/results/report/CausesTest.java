@@ -177,7 +177,8 @@ class CausesTest {
   @ValueSource(booleans = {true, false})
   void a_broken_checker_is_a_stored_flag(boolean broken) {
     var failure =
-        Conclusion.harnessFailure(broken ? "reworded" : "the checker broke on the history", Samples.END);
+        Conclusion.harnessFailure(
+            broken ? "reworded" : "the checker broke on the history", Samples.END);
     Path run = stored(FAILED, failure.withBrokenChecker(broken));
     assertThat(StoredRun.open(run).conclusion().orElseThrow().isBrokenChecker()).isEqualTo(broken);
   }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.History;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.report.internal.ReportPage;
@@ -63,7 +63,8 @@ class FaultReportTest {
             any.options(),
             any.commit(),
             any.environment(),
-            any.again(), Optional.empty());
+            any.again(),
+            Optional.empty());
     history = History.parse(ops);
     var verdict = EvidenceOf.complete(checker.check(history), history, kinds, any.expected());
     conclusion = Conclusion.of(verdict, Samples.END);

@@ -16,12 +16,12 @@ import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.report.internal.ReportPage;
 import dev.ordeal.results.report.internal.text.NodeDiagnosisTest;
 import dev.ordeal.results.run.Conclusion;
-import dev.ordeal.results.run.internal.Diagram;
-import dev.ordeal.results.run.internal.Json;
 import dev.ordeal.results.run.RunInfo;
 import dev.ordeal.results.run.RunInfo.ClusterInfo;
 import dev.ordeal.results.run.RunInfo.Faults;
 import dev.ordeal.results.run.RunInfo.ServiceInfo;
+import dev.ordeal.results.run.internal.Diagram;
+import dev.ordeal.results.run.internal.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,7 +43,6 @@ import org.openqa.selenium.logging.LogType;
 
 /** Tests the content and the controls of the HTML report in a real browser. */
 @Tag("ci")
-@Tag("browser")
 class PageInBrowserTest {
   @TempDir private static Path folder;
 
@@ -211,7 +210,8 @@ class PageInBrowserTest {
             Map.of(),
             Optional.empty(),
             one.environment(),
-            "", Optional.empty());
+            "",
+            Optional.empty());
     var history =
         History.of(
             Stream.of(
@@ -254,7 +254,8 @@ class PageInBrowserTest {
             Map.of(),
             Optional.empty(),
             one.environment(),
-            "", Optional.empty());
+            "",
+            Optional.empty());
     var history =
         History.parse(
             """

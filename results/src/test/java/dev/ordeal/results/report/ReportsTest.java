@@ -3,10 +3,10 @@ package dev.ordeal.results.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Phase;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Samples;

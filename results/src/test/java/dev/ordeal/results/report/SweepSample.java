@@ -85,7 +85,8 @@ public final class SweepSample {
         any.options(),
         any.commit(),
         any.environment(),
-        any.again(), Optional.empty());
+        any.again(),
+        Optional.empty());
   }
 
   /** Returns an anomaly whose witness is the ops at these times, in milliseconds. */

@@ -13,8 +13,8 @@ import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.results.Samples;
 import dev.ordeal.results.report.internal.FailureText;
 import dev.ordeal.results.report.internal.ValueText;
@@ -106,7 +106,8 @@ class ViolationTextTest {
         info.options(),
         info.commit(),
         info.environment(),
-        info.again(), Optional.empty());
+        info.again(),
+        Optional.empty());
   }
 
   @Test

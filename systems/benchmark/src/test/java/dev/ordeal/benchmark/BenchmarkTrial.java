@@ -6,8 +6,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the benchmark from Maven, with the arguments in {@code -Dbenchmark}. */
-@Tag("long")
-@Tag("measurement")
 @Tag("benchmark")
 class BenchmarkTrial {
   @Test

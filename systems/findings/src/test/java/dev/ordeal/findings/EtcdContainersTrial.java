@@ -25,8 +25,7 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
  * -Dordeal.etcd.image} names an official image of etcd 3.4.23. By default, an image is built from
  * the etcd that is installed on this machine.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @RequiresContainers
 @ExtendWith(OrdealExtension.class)
 class EtcdContainersTrial {

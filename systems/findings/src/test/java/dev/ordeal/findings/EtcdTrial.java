@@ -35,8 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * reject. Its keys are linearizable. All of this was first found in 3.4.3 (<a
  * href="https://jepsen.io/blog/2020-01-30-etcd-3.4.3">Jepsen, 2020</a>).
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "etcd", debian = "etcd-server")
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.PACKETS)

@@ -27,7 +27,6 @@ import redis.clients.jedis.Jedis;
  * The part of {@link FailoverTrial} that each CI build runs: some failovers of three topologies.
  */
 @Tag("ci")
-@Tag("servers")
 @Needs(Need.SHELL)
 @ExtendWith(OrdealExtension.class)
 class FailoverIT {
@@ -59,7 +58,6 @@ class FailoverIT {
 
   /** Both the application and the servers need the addresses that the sentinels advertise. */
   @Test
-  @Tag("engine")
   @RequiresContainers
   @Requires(program = "redis-server", debian = "redis-server")
   void a_container_follows_the_sentinels_in_containers(Trial trial) {
@@ -74,7 +72,6 @@ class FailoverIT {
   }
 
   @Test
-  @Tag("engine")
   @RequiresContainers
   @Requires(program = "redis-server", debian = "redis-server")
   void a_container_takes_only_options(Trial trial) {

@@ -25,8 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the quick list on small applications, each with the usual driver of a replicated built-in
  * server. The failover must expose each unsafe configuration, and the safe one must be valid.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Needs(Need.SHELL)
 @ExtendWith(OrdealExtension.class)
 class FailoverTrial {

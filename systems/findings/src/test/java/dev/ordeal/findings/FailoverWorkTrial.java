@@ -31,8 +31,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Tests that a failover passes only if the whole application follows it while the old leader is
  * down. Each mistake here ends with the return of that leader, so no later check can show it.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Needs(Need.SHELL)
 @Requires(program = "redis-server", debian = "redis-server")
 @ExtendWith(OrdealExtension.class)

@@ -39,8 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On third-party servers, a fault is confirmed if and only if the server is affected. */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Needs(Need.LINUX)
 class FaultEffectsTrial {
   private static final Fault BUMP = Fault.bumpClock(all(), ofHours(1));

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  *
  * @see <a href="https://github.com/h2database/h2database/issues/2167">H2 issue 2167</a>
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 class H2LevelTrial {
   @RegisterExtension final OrdealExtension ordeal = OrdealExtension.on(RunningBackend.inThisJvm());
 

@@ -37,8 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * which favours availability. Since 3.12, a CP subsystem offers locks and atomic numbers that
  * favour consistency.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.PACKETS)
 class HazelcastTrial {

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * each transaction reads a snapshot instead, as its manual documents.
  */
 @Tag("ci")
-@Tag("servers")
 class HsqldbTrial {
   @RegisterExtension final OrdealExtension ordeal = OrdealExtension.on(RunningBackend.inThisJvm());
 
@@ -36,8 +35,7 @@ class HsqldbTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void versions_are_snapshots(Trial trial) {
     var snapshots = versions.promising(Isolation.SNAPSHOT);
     Seeds.configured(1)
@@ -45,8 +43,7 @@ class HsqldbTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void versions_are_not_serializable(Trial trial) {
     var serializable = versions.promising(Isolation.SERIALIZABLE);
     Seeds.configured(1)

@@ -24,8 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *     2023</a>
  */
 @ExtendWith(OrdealExtension.class)
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Needs(Need.PACKETS)
 class JGroupsRaftTrial {
   private static final String STACK =

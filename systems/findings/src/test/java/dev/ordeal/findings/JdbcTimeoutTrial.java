@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The timeout of {@link Database} holds with real drivers and pools during a long partition. */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class JdbcTimeoutTrial {
   /** The default of {@link Database#timeout}. */

@@ -38,8 +38,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * position to the current revision. If the connection breaks before the backlog has arrived, jetcd
  * therefore resumes after the backlog. The control watches again by itself after an error.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "etcd", debian = "etcd-server")
 @ExtendWith(OrdealExtension.class)
 class JetcdWatchTrial {

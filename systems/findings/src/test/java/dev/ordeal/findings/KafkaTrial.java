@@ -47,8 +47,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * {@code min.insync.replicas=1}, which is the default, and unclean leader election, which is not.
  * With two in-sync replicas and clean elections, nothing is lost.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.PACKETS)
 class KafkaTrial {

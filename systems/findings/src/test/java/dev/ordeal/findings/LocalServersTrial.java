@@ -47,7 +47,6 @@ class LocalServersTrial {
 
   @Test
   @Tag("ci")
-  @Tag("servers")
   @Requires(program = "mariadbd", debian = "mariadb-server-core")
   void mysql_keeps_commits() throws Exception {
     check(
@@ -68,8 +67,7 @@ class LocalServersTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void mongodb_keeps_writes_and_is_discovered_behind_its_link() throws Exception {
     assumeTrue(Programs.find("mongod").isPresent(), "needs mongod");
     check(
@@ -96,8 +94,7 @@ class LocalServersTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
   void rabbitmq_keeps_confirmed_messages() throws Exception {
     check(
@@ -129,8 +126,7 @@ class LocalServersTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
   void a_replicated_rabbitmq_gets_its_arguments() throws Exception {
     var single = Service.rabbitmq("mq").arguments("-rabbit", "channel_max", "77");
@@ -145,8 +141,7 @@ class LocalServersTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @Requires(program = "mongod", conda = "mongodb")
   void a_client_of_mongodb_cannot_choose_where_it_writes() throws Exception {
     try (var cluster = open(Service.mongodb("db"), "db");
@@ -167,7 +162,6 @@ class LocalServersTrial {
   /** The stand-in has no modules. A server that tries to load this one names it, and exits. */
   @Test
   @Tag("ci")
-  @Tag("engine")
   @RequiresContainers
   @Requires(program = "redis-server", debian = "redis-server")
   void a_replicated_redis_loads_the_modules_of_its_image() {
@@ -178,8 +172,7 @@ class LocalServersTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @RequiresContainers
   @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
   void a_replicated_rabbitmq_has_the_plugins_of_its_image() throws Exception {

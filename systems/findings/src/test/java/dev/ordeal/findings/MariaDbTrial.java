@@ -29,7 +29,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.SHELL)
 @Tag("ci")
-@Tag("servers")
 class MariaDbTrial {
   static final Database DATABASE =
       Database.at("jdbc:mariadb://{node}/test?user=root").isolation(TRANSACTION_REPEATABLE_READ);
@@ -47,23 +46,20 @@ class MariaDbTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void repeatable_read_loses_updates(Trial trial) {
     Seeds.configured(1).attempts(3).assertAnomaly(trial(trial, "OFF"), "lost-update", 0.8);
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void with_snapshot_isolation_it_loses_none(Trial trial) {
     Seeds.configured(1).assertValid(trial(trial, "ON"));
   }
 
   /** Deadlock victims are rolled back after other transactions have read their appends. */
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void read_uncommitted_allows_dirty_reads_of_lists(Trial trial) {
     var dirty = Appends.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)
@@ -71,8 +67,7 @@ class MariaDbTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void read_uncommitted_allows_dirty_reads_of_registers(Trial trial) {
     var dirty = Registers.of(DATABASE.isolation(TRANSACTION_READ_UNCOMMITTED));
     Seeds.configured(1)

@@ -19,8 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "mongod", conda = "mongodb")
 @ExtendWith(OrdealExtension.class)
 class MongoTrial {

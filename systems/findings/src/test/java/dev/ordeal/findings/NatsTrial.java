@@ -36,8 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * href="https://jepsen.io/analyses/nats-2.12.1">Jepsen, 2025</a>). There is no control: only 2.10
  * can sync each message, and the replicas of this version can diverge even without a power loss.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "nats-server", debian = "nats-server")
 @ExtendWith(OrdealExtension.class)
 @Needs({Need.PACKETS, Need.DISKS})

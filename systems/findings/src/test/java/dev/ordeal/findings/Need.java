@@ -1,7 +1,7 @@
 package dev.ordeal.findings;
 
-import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.cluster.processes.internal.PacketSupport;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.internal.platform.Architecture;
 import dev.ordeal.harness.internal.platform.Platform;
 import java.util.Optional;

@@ -9,7 +9,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the findings are skipped with a reason on platforms that cannot run them. */
 @Tag("ci")
-@Tag("servers")
 class NeedTest {
   @ParameterizedTest
   @CsvSource({

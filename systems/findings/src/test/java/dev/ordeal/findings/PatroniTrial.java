@@ -25,8 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * asynchronous, so a failover loses commits. Standbys serve stale reads, so the workload checks
  * only durability.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "patroni", debian = "patroni python3-etcd postgresql etcd-server")
 @Needs({Need.LINUX, Need.ROOT})
 @ExtendWith(OrdealExtension.class)

@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @ExtendWith(OrdealExtension.class)
 @Needs({Need.POSTGRES, Need.DISKS, Need.ROOT})
 @Tag("ci")
-@Tag("servers")
 class PostgresDurabilityTrial {
 
   /**
@@ -78,8 +77,7 @@ class PostgresDurabilityTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void asynchronous_commit_loses_appends(Trial trial) {
     Seeds.configured(1)
         .attempts(3)
@@ -87,14 +85,12 @@ class PostgresDurabilityTrial {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void synchronous_commit_loses_none(Trial trial) {
     Seeds.configured(1).assertValid(appends(trial, "on", Isolation.SNAPSHOT));
   }
 
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @ParameterizedTest
   @EnumSource(names = {"SERIALIZABLE", "SNAPSHOT", "READ_COMMITTED"})
   void only_synchronous_commit_is_durable_at(Isolation level, Trial trial) {
@@ -102,8 +98,7 @@ class PostgresDurabilityTrial {
     Seeds.configured(1).assertValid(appends(trial, "on", level));
   }
 
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @Test
   void registers_and_a_bank_show_the_same(Trial trial) {
     // These workloads commit less often than appends, so they meet more power losses.
@@ -120,15 +115,13 @@ class PostgresDurabilityTrial {
     Seeds.configured(1).assertValid(on(trial, "on").workload(bank));
   }
 
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @Test
   void synchronous_commit_withstands_everything(Trial trial) {
     Seeds.configured(1).assertValid(underEverything(trial, "on"));
   }
 
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   @Test
   void asynchronous_commit_loses_appends_under_everything(Trial trial) {
     Seeds.configured(1)

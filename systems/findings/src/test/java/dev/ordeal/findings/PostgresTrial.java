@@ -33,8 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.POSTGRES)
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 class PostgresTrial {
   static final Database DATABASE = Database.at("jdbc:postgresql://{node}/postgres?user=postgres");
 

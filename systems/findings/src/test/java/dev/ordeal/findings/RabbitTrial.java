@@ -37,8 +37,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * start after a partition (<a href="https://github.com/rabbitmq/rabbitmq-server/issues/6034">issue
  * 6034</a>).
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "rabbitmq-server", debian = "rabbitmq-server")
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.PACKETS)

@@ -33,8 +33,7 @@ import redis.clients.jedis.exceptions.JedisMovedDataException;
  * specification says that a failover can lose acknowledged writes. Without replicas, each key has
  * one copy, which is synced before the response.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "redis-server", debian = "redis-server")
 @ExtendWith(OrdealExtension.class)
 class RedisClusterTrial {

@@ -33,8 +33,7 @@ import redis.clients.jedis.UnifiedJedis;
  * manual</a> documents, along with a setting that bounds the loss. A single server that syncs each
  * write before it responds loses nothing.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "redis-server", debian = "redis-server")
 @Needs(Need.SHELL)
 @ExtendWith(OrdealExtension.class)

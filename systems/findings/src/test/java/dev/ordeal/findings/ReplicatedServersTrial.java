@@ -29,8 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the quick list on replicated built-in servers, which are themselves under test. {@link
  * MongoTrial} and {@link RedisSentinelTrial} cover the others.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Needs(Need.SHELL)
 @ExtendWith(OrdealExtension.class)
 class ReplicatedServersTrial {

@@ -27,8 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * successor, and serves stale reads. The control sends the key once, and checks only that no secret
  * is lost: the active server reads without a quorum, so a read just after a pause may be stale too.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @Requires(program = "vault", conda = "vault")
 @ExtendWith(OrdealExtension.class)
 class VaultTrial {

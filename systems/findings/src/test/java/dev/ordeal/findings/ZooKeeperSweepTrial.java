@@ -27,8 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * transaction log and writing its header (<a
  * href="https://issues.apache.org/jira/browse/ZOOKEEPER-2332">ZOOKEEPER-2332</a>).
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class ZooKeeperSweepTrial {
 

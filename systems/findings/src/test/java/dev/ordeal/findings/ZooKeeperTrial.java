@@ -49,8 +49,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * href="https://cwiki.apache.org/confluence/display/CURATOR/TN10">Tech Note 10</a>); its default
  * session timeout is 60 s.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 @Needs(Need.PACKETS)
 class ZooKeeperTrial {

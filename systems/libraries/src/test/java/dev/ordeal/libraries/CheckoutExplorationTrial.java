@@ -18,8 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An exploration of a stack, which needs the faults of its links to find a double charge. */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class CheckoutExplorationTrial {
   @Test

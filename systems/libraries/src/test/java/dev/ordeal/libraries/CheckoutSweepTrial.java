@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sweep finds a double charge, whichever client and launcher the program uses. */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class CheckoutSweepTrial {
   private static final Plan ERRORS = Plan.sweep().with(Sweep.Action.NETWORK_ERROR);

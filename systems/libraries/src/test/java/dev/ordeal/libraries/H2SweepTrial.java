@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A sweep of H2's TCP server. Acknowledged inserts must survive a process kill. */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class H2SweepTrial {
 

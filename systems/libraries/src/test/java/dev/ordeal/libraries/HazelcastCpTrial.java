@@ -28,8 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>The timeouts of the membership are shortened. By default, the members send requests to a
  * silent leader for 60 s and then remove it. They first look for removed members after 300 s.
  */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class HazelcastCpTrial {
   private static final String MEMBER =

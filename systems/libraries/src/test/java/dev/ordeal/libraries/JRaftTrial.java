@@ -46,8 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A trial of a log that SOFAJRaft 1.4.1 replicates to three nodes, on disks that lose power. */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class JRaftTrial {
   private static final Http HTTP = Http.within(ofSeconds(2));

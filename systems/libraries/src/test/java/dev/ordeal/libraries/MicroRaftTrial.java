@@ -55,8 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A trial of a log that MicroRaft 0.9 replicates to three nodes, with its own SQLite store. */
-@Tag("long")
-@Tag("real")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class MicroRaftTrial {
   private static final Http HTTP = Http.within(ofSeconds(2));

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the trials of the stores with recovery blocks in simulation with several seeds. */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class BlockSeedsTrial {
   private static final double NEARLY_ALWAYS = 0.95;

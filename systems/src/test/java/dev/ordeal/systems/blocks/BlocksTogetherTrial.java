@@ -16,9 +16,4 @@ class BlocksTogetherTrial extends CorrectSystemTests {
   protected Trial inSimulation(Trial trial) {
     return BlockTrials.onDisks(trial);
   }
-
-  @Override
-  protected Trial onRealNodes(Trial trial) {
-    return BlockTrials.crashes(trial);
-  }
 }

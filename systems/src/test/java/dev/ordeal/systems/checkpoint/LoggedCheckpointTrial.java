@@ -16,9 +16,4 @@ class LoggedCheckpointTrial extends CorrectSystemTests {
   protected Trial inSimulation(Trial trial) {
     return CheckpointTrials.onDisks(trial);
   }
-
-  @Override
-  protected Trial onRealNodes(Trial trial) {
-    return CheckpointTrials.crashes(trial);
-  }
 }

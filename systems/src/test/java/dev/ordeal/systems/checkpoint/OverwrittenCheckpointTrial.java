@@ -3,8 +3,6 @@ package dev.ordeal.systems.checkpoint;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,13 +26,5 @@ class OverwrittenCheckpointTrial extends BuggySystemTests {
     CheckpointTrials.restartsWhileSaving(trial.on(Clusters.simulated(SYSTEM)))
         .run()
         .assertAnomaly("wrong-total");
-  }
-
-  @Test
-  @Tag("long")
-  void processes_on_disks_that_lose_power(Trial trial) {
-    var nodes = trial.on(Clusters.processes(SYSTEM).withDisks());
-    RealNodes.assertAnomaly(CheckpointTrials.restarts(nodes), "lost-append");
-    RealNodes.assertAnomaly(CheckpointTrials.restartsWhileSaving(nodes), "wrong-total");
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the two-phase commit trials in simulation with several seeds. */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class CommitSeedsTrial {
   private static final double NEARLY_ALWAYS = 0.95;

@@ -204,7 +204,7 @@ public final class CommitTrials {
         .time(ofSeconds(10));
   }
 
-  /** Returns the plans for the long trials by name: each fault separately, and combinations. */
+  /** Returns the plans for the seed sweeps by name: each fault separately, and combinations. */
   static Map<String, Plan> faults() {
     var plans = new LinkedHashMap<String, Plan>();
     for (Shape shape :

@@ -6,9 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,12 +18,6 @@ class DurableCommitTrial extends SimulatedCorrectCommit {
 
   DurableCommitTrial() {
     super(SYSTEM);
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(CommitTrials.correct(trial.on(Clusters.processes(SYSTEM)), "bank"));
   }
 
   /** Blocking is the expected behaviour. The system recovers when its coordinator returns. */

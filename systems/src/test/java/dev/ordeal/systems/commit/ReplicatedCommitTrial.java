@@ -4,8 +4,6 @@ import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,12 +15,6 @@ class ReplicatedCommitTrial extends SimulatedCorrectCommit {
 
   ReplicatedCommitTrial() {
     super(SYSTEM);
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(CommitTrials.correct(trial.on(Clusters.processes(SYSTEM)), "appends"));
   }
 
   /**

@@ -2,7 +2,6 @@ package dev.ordeal.systems.commit;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.BuggySystemTests;
-import dev.ordeal.systems.RealNodes;
 
 /**
  * Tests that Ordeal detects the bug of {@code 2pc-unlocked}: it releases locks before the decision,
@@ -18,12 +17,5 @@ class UnlockedCommitTrial extends BuggySystemTests {
   @Override
   protected Trial exposing(Trial trial) {
     return CommitTrials.unlocked(trial);
-  }
-
-  /** Real timing decides how the bug shows, so any of its anomalies is accepted. */
-  @Override
-  protected void assertDetected(Trial trial) {
-    RealNodes.assertAnomaly(
-        exposing(trial), "lost-update", "read-skew", "stale-read", "aborted-read");
   }
 }

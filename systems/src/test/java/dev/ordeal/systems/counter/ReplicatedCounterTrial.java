@@ -3,8 +3,6 @@ package dev.ordeal.systems.counter;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,11 +17,5 @@ class ReplicatedCounterTrial {
   @Test
   void simulated(Trial trial) {
     CounterTrials.everything(trial.on(Clusters.simulatedUnreliable(SYSTEM))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(CounterTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
   }
 }

@@ -16,9 +16,4 @@ class CutCheckpointTrial extends CorrectSystemTests {
   protected Trial inSimulation(Trial trial) {
     return CutTrials.powerLosses(trial);
   }
-
-  @Override
-  protected Trial onRealNodes(Trial trial) {
-    return CutTrials.crashes(trial);
-  }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the trials of the multi-branch banks (distributed snapshots) in simulation with several
  * seeds.
  */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class CutSeedsTrial {
   private static final double NEARLY_ALWAYS = 0.95;

@@ -6,8 +6,6 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.systems.WholeMachine;
 import dev.ordeal.systems.reference.ReferenceSystem;
-import dev.ordeal.testing.BuildSummary;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -71,9 +69,8 @@ class CoreTrial {
     result.assertExpected();
   }
 
-  /** Also prints the table, for a run that does not reach the build's summary. */
   @AfterAll
-  void report() throws IOException {
+  void report() {
     String backend = whyProcesses.isEmpty() ? "containers" : "processes";
     String text =
         whyProcesses
@@ -81,6 +78,5 @@ class CoreTrial {
                 .orElse("")
             + VerdictTable.of(results, backend, Path.of("").toAbsolutePath().getParent());
     System.out.print(text);
-    BuildSummary.saveVerdicts(text);
   }
 }

@@ -7,7 +7,6 @@ import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.results.RunStore;
 import dev.ordeal.systems.reference.ReferenceSystem;
-import dev.ordeal.testing.Survey;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.URI;
@@ -42,10 +41,10 @@ class DemoTest {
 
   @ParameterizedTest
   @EnumSource(names = "BUGGY_.*", mode = EnumSource.Mode.MATCH_ALL)
-  @Tag("long")
+  @Tag("benchmark")
   void each_bug_shows_with_every_seed(Scenario scenario, @TempDir Path store) {
     Trial trial = Trial.named(scenario.name()).store(RunStore.at(store).withoutReports()).quiet();
-    for (long seed = 1; seed <= Survey.size(20, 100); seed++) {
+    for (long seed = 1; seed <= 100; seed++) {
       scenario.run(trial.seed(seed), ReferenceSystem::simulated).assertExpected();
     }
   }

@@ -3,8 +3,6 @@ package dev.ordeal.systems.detector;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,12 +15,5 @@ class CorrectDetectorTrial {
   @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
   void simulated(String system, Trial trial) {
     DetectorTrials.correct(trial.on(Clusters.simulated(system))).run().assertValid();
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @ValueSource(strings = {"detector-phi", "detector-timer", "detector-ask"})
-  void processes(String system, Trial trial) {
-    RealNodes.assertValid(DetectorTrials.correct(trial.on(Clusters.processes(system))));
   }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the leader election trials in simulation with several seeds. */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class ElectionSeedsTrial {
   private static final double NEARLY_ALWAYS = 0.95;

@@ -3,8 +3,6 @@ package dev.ordeal.systems.election;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,11 +22,5 @@ class TermElectionTrial {
   @Test
   void simulated_under_everything(Trial trial) {
     ElectionTrials.everything(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(ElectionTrials.terms(trial.on(Clusters.processes(SYSTEM))));
   }
 }

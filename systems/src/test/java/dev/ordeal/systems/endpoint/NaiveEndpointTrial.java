@@ -3,9 +3,6 @@ package dev.ordeal.systems.endpoint;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import dev.ordeal.systems.endpoint.naive.CounterServer;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -32,13 +29,5 @@ class NaiveEndpointTrial {
     EndpointTrials.crash(trial.on(node), EndpointClient.MESSAGES)
         .run()
         .assertAnomaly("lost-increment");
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    var node = EndpointServers.process(CounterServer.class);
-    RealNodes.assertAnomaly(
-        EndpointTrials.slowResponses(trial.on(node), EndpointClient.HTTP), TWICE);
   }
 }

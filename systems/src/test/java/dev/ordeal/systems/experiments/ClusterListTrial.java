@@ -5,7 +5,6 @@ import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Simulations;
-import dev.ordeal.testing.Survey;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -13,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the whole list of experiments on each simulated example system, with several seeds. */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class ClusterListTrial {
   static Stream<String> correct() {
@@ -27,8 +26,7 @@ class ClusterListTrial {
   @ParameterizedTest
   @MethodSource("correct")
   void a_correct_version_is_valid(String system, Trial trial) {
-    Seeds.configured(1)
-        .assertValid(ExampleCluster.simulated(system, trial.pace(Survey.size(0.2, 1.0))));
+    Seeds.configured(1).assertValid(ExampleCluster.simulated(system, trial));
   }
 
   @ParameterizedTest

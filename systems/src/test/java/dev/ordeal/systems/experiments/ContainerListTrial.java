@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Runs the whole list of experiments in containers. {@link ClusterListTrial} has the other systems.
  */
-@Tag("long")
+@Tag("benchmark")
 @RequiresContainers
 @ExtendWith(OrdealExtension.class)
 class ContainerListTrial {

@@ -10,8 +10,6 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Question;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
-import dev.ordeal.harness.internal.platform.Platform;
-import dev.ordeal.harness.internal.sockets.LocalSockets;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.Actions;
@@ -91,16 +89,10 @@ class PortableLinksTrial {
 
   @Test
   void a_fallback_is_no_bypass(Trial trial) {
-    var run =
-        checkout(trial, Place.PROCESS, "FALLS_BACK").workload(ORDERS.always(() -> List.of())).run();
-
-    if (new LocalSockets(Platform.current()).failure().isEmpty()) {
-      run.assertValid();
-    } else {
-      // Without the owners of sockets, as under Wine 8, the ledger could have an unknown port.
-      assertThat(codes(run))
-          .containsExactly("link-unverified:app->ledger", "link-unmeasured:app->ledger");
-    }
+    checkout(trial, Place.PROCESS, "FALLS_BACK")
+        .workload(ORDERS.always(() -> List.of()))
+        .run()
+        .assertValid();
   }
 
   @Test

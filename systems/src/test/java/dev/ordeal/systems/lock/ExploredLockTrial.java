@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Exploration and timelines on real nodes. */
 @ExtendWith(OrdealExtension.class)
-@Tag("long")
+@Tag("benchmark")
 class ExploredLockTrial {
 
   private static Trial locks(Trial trial) {

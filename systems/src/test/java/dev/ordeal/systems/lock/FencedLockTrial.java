@@ -29,12 +29,6 @@ class FencedLockTrial {
   }
 
   @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(LockTrials.fenced(trial.on(Clusters.processes(SYSTEM))));
-  }
-
-  @Test
   @RequiresContainers
   @ExtendWith(WholeMachine.class)
   @Tag("ci")

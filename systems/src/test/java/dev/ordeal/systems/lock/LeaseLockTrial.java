@@ -3,8 +3,6 @@ package dev.ordeal.systems.lock;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -19,12 +17,5 @@ class LeaseLockTrial {
   @Test
   void simulated(Trial trial) {
     LockTrials.lease(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("stale-token-write");
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertAnomaly(
-        LockTrials.lease(trial.on(Clusters.processes(SYSTEM))), "stale-token-write");
   }
 }

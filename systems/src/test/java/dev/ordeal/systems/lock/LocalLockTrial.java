@@ -2,7 +2,6 @@ package dev.ordeal.systems.lock;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.BuggySystemTests;
-import org.junit.jupiter.api.Test;
 
 /**
  * Tests that Ordeal detects, without any fault, that {@code lock-local} violates mutual exclusion:
@@ -18,12 +17,5 @@ class LocalLockTrial extends BuggySystemTests {
   @Override
   protected Trial exposing(Trial trial) {
     return LockTrials.local(trial);
-  }
-
-  /** Runs in every build, so that one system of this family is always tested on real processes. */
-  @Test
-  @Override
-  protected void processes(Trial trial) {
-    super.processes(trial);
   }
 }

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("long")
 @ExtendWith(OrdealExtension.class)
-@Tag("fuse")
 class LockDisksTrial {
   private static final String SYSTEM = "lock-fenced";
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that a trial on real processes is inconclusive, never valid, when its faults silently have
  * no effect.
  */
-@Tag("long")
+@Tag("benchmark")
 class SabotageTrial {
   @TempDir private Path store;
 

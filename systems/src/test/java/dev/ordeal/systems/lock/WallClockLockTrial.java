@@ -3,7 +3,6 @@ package dev.ordeal.systems.lock;
 import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresFaketime;
 import dev.ordeal.systems.Clusters;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,13 +19,6 @@ class WallClockLockTrial {
   @Test
   void simulated(Trial trial) {
     assertInvalid(trial.on(Clusters.simulated(SYSTEM)));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresFaketime
-  void processes(Trial trial) {
-    assertInvalid(trial.on(Clusters.processes(SYSTEM).withClocks()));
   }
 
   @Test

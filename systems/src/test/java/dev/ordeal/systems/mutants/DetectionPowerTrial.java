@@ -36,8 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *       comma between them, or {@code none}. The default is both.
  * </ul>
  */
-@Tag("long")
-@Tag("measurement")
+@Tag("benchmark")
 @Timeout(value = 12, unit = TimeUnit.HOURS)
 class DetectionPowerTrial {
   @TempDir private Path folder;

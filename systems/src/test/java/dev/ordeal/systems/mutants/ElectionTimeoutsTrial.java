@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the quick list does not depend on the election timeout of a simulated Raft. */
-@Tag("long")
+@Tag("benchmark")
 class ElectionTimeoutsTrial {
   private static final List<Integer> MILLIS = List.of(300, 3_000, 30_000);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that every mutant's patch is small, still applies to the current sources, and compiles. */
-@Tag("long")
+@Tag("benchmark")
 class MutantsIT {
   private static final int CHANGED_LINES_MAX = 3;
 

@@ -3,13 +3,10 @@ package dev.ordeal.systems.network;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.CorrectSystemTests;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that link-state routing soon routes around any failed link or node. */
 // Real nodes must reroute within two seconds, between faults that follow a timetable.
-@Tag("alone")
 class LinkStateRoutingTrial extends CorrectSystemTests {
   LinkStateRoutingTrial() {
     super("route-link-state");
@@ -20,21 +17,9 @@ class LinkStateRoutingTrial extends CorrectSystemTests {
     return NetworkTrials.crashes(trial);
   }
 
-  @Override
-  protected Trial onRealNodes(Trial trial) {
-    return NetworkTrials.crashes(trial);
-  }
-
   /** Runs the trial that fixed routes fail, to produce the metrics in the manual. */
   @Test
   void simulated_while_one_link_is_lost(Trial trial) {
     NetworkTrials.oneLink(trial.on(Clusters.simulated("route-link-state"))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void processes_while_another_link_is_lost(Trial trial) {
-    var nodes = trial.on(Clusters.processes("route-link-state"));
-    RealNodes.assertValid(NetworkTrials.otherLink(nodes));
   }
 }

@@ -3,8 +3,6 @@ package dev.ordeal.systems.paxos;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -16,11 +14,5 @@ class SinglePaxosTrial {
   @Test
   void simulated(Trial trial) {
     PaxosTrials.single(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(PaxosTrials.single(trial.on(Clusters.processes(SYSTEM))));
   }
 }

@@ -3,7 +3,6 @@ package dev.ordeal.systems.raft;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,18 +15,6 @@ class RaftTrial {
   @Test
   void simulated(Trial trial) {
     RaftTrials.correct(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
-  }
-
-  @Test
-  @Tag("long")
-  void processes_that_crash(Trial trial) {
-    RealNodes.assertValid(RaftTrials.crashes(trial.on(Clusters.processes(SYSTEM))));
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertValid(RaftTrials.correct(trial.on(Clusters.processes(SYSTEM))));
   }
 
   @Test

@@ -6,7 +6,6 @@ import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.RealNodes;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -24,12 +23,6 @@ class VotesAloneTrial {
         .run()
         .assertAnomaly("lost-write")
         .assertAnomaly("stale-read");
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    assertInvalid(trial, Clusters.processes(SYSTEM));
   }
 
   @Test

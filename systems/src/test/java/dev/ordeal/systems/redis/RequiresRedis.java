@@ -14,5 +14,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(RedisCondition.class)
 @Tag("ci")
-@Tag("servers")
 public @interface RequiresRedis {}

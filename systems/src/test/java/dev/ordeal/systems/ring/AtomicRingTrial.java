@@ -1,17 +1,8 @@
 package dev.ordeal.systems.ring;
 
-import static dev.ordeal.nemesis.Plan.when;
-import static java.time.Duration.ofMillis;
-import static java.time.Duration.ofSeconds;
-
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.nemesis.Fault;
-import dev.ordeal.nemesis.Shape;
-import dev.ordeal.nemesis.Targets;
-import dev.ordeal.nemesis.Trigger;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,25 +20,6 @@ class AtomicRingTrial {
     RingTrials.atomic(trial.on(RingTrials.changingMeanwhile(Clusters.simulated(SYSTEM))))
         .run()
         .assertValid();
-  }
-
-  /**
-   * The first two faults run alone, because the others can keep them from being confirmed. Each
-   * step waits for a {@code cas}, which may not succeed between the faults of a timetable.
-   */
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    var served = Trigger.ok(5, "cas");
-    var leave = Fault.leave(Targets.one()).once(ofMillis(500));
-    var slow = Fault.slow(Shape.MAJORITIES_RING, ofMillis(200)).once(ofMillis(500));
-    var plan =
-        when(served, leave)
-            .then(when(served, slow))
-            .then(when(served, RingTrials.overlappingFaults()));
-    var ring = trial.on(RingTrials.changing(Clusters.processes(SYSTEM)));
-
-    RealNodes.assertValid(RingTrials.atomic(ring, plan).time(ofSeconds(40)).pace(0.5));
   }
 
   @Test

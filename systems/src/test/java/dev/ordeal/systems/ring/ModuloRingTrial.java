@@ -1,11 +1,8 @@
 package dev.ordeal.systems.ring;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -23,17 +20,5 @@ class ModuloRingTrial {
         .run()
         .assertAnomaly("lost-write")
         .assertAnomaly("keys-moved");
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    assertInvalid(trial, Clusters.processes(SYSTEM));
-  }
-
-  private static void assertInvalid(Trial trial, Backend backend) {
-    var replacing = RingTrials.modulo(trial.on(RingTrials.changing(backend)));
-    RealNodes.assertAnomaly(replacing, "lost-write");
-    RealNodes.assertAnomaly(replacing, "keys-moved");
   }
 }

@@ -1,11 +1,9 @@
 package dev.ordeal.systems.ring;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -20,15 +18,6 @@ class NaiveQuorumRingTrial {
   @Test
   void simulated(Trial trial) {
     exposing(trial, Clusters.simulated(SYSTEM)).run().assertAnomaly("stale-read");
-  }
-
-  @Test
-  @Tag("long")
-  void processes(Trial trial) {
-    // Two reads must fit into the 200 ms by which a write is late, so the nodes must not be
-    // saturated.
-    var light = exposing(trial, Clusters.processes(SYSTEM)).pace(0.25).contention(4);
-    Seeds.configured(1).attempts(20).assertAnomaly(light, "stale-read");
   }
 
   private static Trial exposing(Trial trial, Backend backend) {

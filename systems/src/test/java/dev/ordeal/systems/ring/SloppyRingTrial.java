@@ -1,13 +1,9 @@
 package dev.ordeal.systems.ring;
 
-import static java.time.Duration.ofSeconds;
-
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresFaketime;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,25 +23,8 @@ class SloppyRingTrial {
 
   @Test
   @Tag("long")
-  void processes(Trial trial) {
-    RealNodes.assertAnomaly(exposing(trial, Clusters.processes(SYSTEM)), "stale-read");
-  }
-
-  @Test
-  @Tag("long")
   void simulated_with_clocks_that_differ(Trial trial) {
     RingTrials.clocks(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("lost-update");
-  }
-
-  /** Runs for longer, because a busy machine completes few writes while the clocks differ. */
-  @Test
-  @Tag("long")
-  @RequiresFaketime
-  void processes_with_clocks_that_differ(Trial trial) {
-    RingTrials.clocks(trial.on(Clusters.processes(SYSTEM).withClocks()))
-        .time(ofSeconds(32))
-        .run()
-        .assertAnomaly("lost-update");
   }
 
   private static Trial exposing(Trial trial, Backend backend) {

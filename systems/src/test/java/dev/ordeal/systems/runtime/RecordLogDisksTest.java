@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(60)
 @Tag("ci")
-@Tag("fuse")
 class RecordLogDisksTest {
   private static final int UNSYNCED = 20;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Tests that a trial of a buggy system never passes because a part of its set-up is broken. Each
  * case breaks one {@link Part} of a trial that detects a bug. The result must not be valid, and
- * must name that part. Every CI build runs the simulated cases, and the long tests run all.
+ * must name that part. 
  */
 class SetupSabotageTrial {
   enum Part {
@@ -48,7 +48,7 @@ class SetupSabotageTrial {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
+  @Tag("benchmark")
   void with_many_seeds(Part part) {
     Seeds.configured(2).list().forEach(seed -> check(part, seed));
   }

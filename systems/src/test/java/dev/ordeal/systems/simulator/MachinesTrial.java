@@ -113,7 +113,7 @@ class MachinesTrial {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
+  @Tag("benchmark")
   void all_simulated(Kind kind, Trial trial) {
     judge(
         kind,
@@ -126,7 +126,6 @@ class MachinesTrial {
   @ParameterizedTest
   @EnumSource
   @Tag("long")
-  @Tag("swarm")
   @EnabledIfSystemProperty(named = SWARM, matches = ".+", disabledReason = "no swarm")
   void containers(Kind kind, Trial trial) {
     var swarm = Swarm.of(System.getProperty(SWARM));

@@ -28,7 +28,6 @@ import org.openqa.selenium.logging.LogType;
  * skipped if the browser is missing.
  */
 @Tag("long")
-@Tag("browser")
 class RunPagesIT {
   private static final long SEED = 1;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs the disk array trials in simulation with several seeds. */
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class DiskSeedsTrial {
   private static final double NEARLY_ALWAYS = 0.95;

@@ -17,9 +17,4 @@ class MirroredDisksTrial extends CorrectSystemTests {
   protected Trial inSimulation(Trial trial) {
     return DiskTrials.mirrored(trial).time(ofSeconds(5));
   }
-
-  @Override
-  protected Trial onRealNodes(Trial trial) {
-    return DiskTrials.losses(trial);
-  }
 }

@@ -18,9 +18,4 @@ class ParityDisksTrial extends CorrectSystemTests {
   protected Trial inSimulation(Trial trial) {
     return DiskTrials.parity(trial).time(ofSeconds(5));
   }
-
-  @Override
-  protected Trial onRealNodes(Trial trial) {
-    return DiskTrials.losses(trial);
-  }
 }

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.Test;
  * Runs the trial of the booking service, from its jar. It runs alone: on a share of two cores, its
  * two Spring applications do not restart within their start timeout.
  */
-@Tag("alone")
-@Tag("long")
+@Tag("benchmark")
 class BookingIT {
   @Test
   void the_booking_service_passes() throws IOException, InterruptedException {

@@ -1,6 +1,5 @@
 package dev.ordeal.projects;
 
-import dev.ordeal.testing.Survey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,8 +13,7 @@ import java.util.stream.Stream;
 
 /** Runs a build tool in a project's directory and writes its output to {@code build.log} there. */
 final class Build {
-  /** The survey runs the whole list of experiments, where a long test runs the quick one. */
-  private static final int MINUTES_MAX = Survey.size(45, 180);
+  private static final int MINUTES_MAX = 180;
 
   private static final int LINES_SHOWN = 40;
 

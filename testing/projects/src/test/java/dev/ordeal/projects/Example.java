@@ -2,7 +2,6 @@ package dev.ordeal.projects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.testing.Survey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,41 +86,16 @@ record Example(Path folder, BuildTool tool) {
     return results.values().stream().filter(failure -> !failure.isEmpty()).toList();
   }
 
-  /** Adds the setting with which a long test runs the quick list, and the survey the whole one. */
+  /** Adds the setting that selects the quick list of experiments. */
   static Map<String, String> quick(Map<String, String> environment) {
     var all = new HashMap<>(environment);
-    all.put("ORDEAL_QUICK", Survey.size("true", ""));
+    all.put("ORDEAL_QUICK", "true");
     return all;
   }
 
   /** Asserts that every test in the classes named {@code *Test} passes. */
   void assertTestsPass(Map<String, String> environment) throws IOException, InterruptedException {
     assertPass("Test", tool.test(), tool.reports(folder), environment);
-  }
-
-  /**
-   * Asserts that the tests of a Maven project pass in a set-up of {@code .ci/on}, and returns the
-   * output.
-   */
-  String assertTestsPassOn(String setup) throws IOException, InterruptedException {
-    // The set-up has another home, and so lacks this machine's mirrors. It therefore runs offline.
-    new Build(folder, tool, "").run(List.of(tool.test().get(0), "test", "-Dgroups=none"));
-    Build.delete(folder.resolve("target"));
-    Files.delete(folder.resolve(".mvn/maven.config"));
-    var command =
-        List.of(
-            ALL.resolveSibling(".ci/on").toString(),
-            setup,
-            "mvn",
-            "-B",
-            "-o",
-            "-Dmaven.repo.local=" + TARGET.resolve("repository"),
-            "-Daether.enhancedLocalRepository.trackingFilename=ignored",
-            // Wine starts processes too slowly for several stacks at once.
-            "-Dordeal.copies=1",
-            "test");
-    assertPass("Test", command, tool.reports(folder), quick(Map.of()));
-    return Files.readString(folder.resolve("build.log"));
   }
 
   /** Asserts that every test in the classes named {@code *IT} of a Maven project passes. */
@@ -159,7 +133,10 @@ record Example(Path folder, BuildTool tool) {
             assertThat(failure)
                 .as(test)
                 .matches(EXPERIMENT.matcher(test).find() ? "(?s)(skipped: .*)?" : ""));
-    assertThat(Files.readString(folder.resolve("build.log"))).as("the output").contains("VALID");
+    assertThat(Files.readString(folder.resolve("build.log")))
+        .as("the output")
+        .contains("VALID")
+        .doesNotContain("WARNING: A restricted method");
   }
 
   /** Returns a part of the name of an experiment that the given tests must report. */

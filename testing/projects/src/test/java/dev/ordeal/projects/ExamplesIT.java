@@ -59,14 +59,13 @@ class ExamplesIT {
 
   @ParameterizedTest
   @MethodSource("others")
-  @Tag("long")
+  @Tag("benchmark")
   void every_test_of_another_example_passes(String name) throws IOException, InterruptedException {
     assertPasses(name, Example.quick(Map.of()));
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void every_test_of_the_etcd_cluster_passes() throws IOException, InterruptedException {
     Programs.assumeEtcd();
     Example.copy("cluster").assertTestsPass(Map.of());
@@ -80,7 +79,7 @@ class ExamplesIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void the_trial_of_the_compose_guide_passes() throws IOException, InterruptedException {
     Programs.assumeInstalled();
     Engine.problem().ifPresent(Assumptions::abort);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>{@code -Dprojects=boot-3.2.12,junit-6.1.3} selects the projects, and may name versions outside
  * the default list.
  */
-@Tag("long")
+@Tag("benchmark")
 class ProjectsIT {
   /** The ends of each supported range, and the first JUnit with report attachments. */
   private static final String DEFAULT =

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Tests that an invalid trial in the tutorial's form fails the build with each test runner, and
  * that no cache of the runner stands in for a run.
  *
- * <p>{@code -Drunners=3.5.3,3.7.0} selects other versions of Surefire for the long test.
+ * <p>{@code -Drunners=3.5.3,3.7.0} selects other versions of Surefire for the benchmark.
  */
 class RunnersIT {
   private static final String SUREFIRE =
@@ -59,7 +59,7 @@ class RunnersIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void every_surefire_fails_the_build_and_reruns_the_same_configuration() throws Exception {
     var runners = new ArrayList<Runner>();
     for (String version : System.getProperty("runners", SUREFIRE).split(",", -1)) {
@@ -77,7 +77,7 @@ class RunnersIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void failsafe_fails_the_build() throws Exception {
     var runners = SAMPLE.stream().map(version -> new Runner("failsafe", version, 0)).toList();
     assertAllFail(
@@ -85,7 +85,7 @@ class RunnersIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void gradle_fails_the_build_and_never_takes_a_rerun_from_its_cache() throws Exception {
     Path project = gradleProject("gradle");
     var build = new Build(project, BuildTool.GRADLE, "");
@@ -100,7 +100,7 @@ class RunnersIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void under_gradle_no_shard_reuses_the_result_of_another() throws Exception {
     Path project = gradleProject("shards");
     var build = new Build(project, BuildTool.GRADLE, "");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  * test. The images are built from the installed programs. The trials need Docker, Compose, and
  * Debian's {@code postgresql} and {@code redis-server}.
  */
-@Tag("long")
+@Tag("benchmark")
 class ShopIT {
   @Test
   void the_shop_passes_as_processes() throws IOException, InterruptedException {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the trials of the Spring Boot guide. */
-@Tag("long")
+@Tag("benchmark")
 class SpringBootExampleIT {
   @Test
   void the_service_of_the_guide_passes() throws IOException, InterruptedException {

@@ -1,9 +1,6 @@
 package dev.ordeal.testing;
 
-/**
- * Sizes the seeded loops of property tests. A class with such loops has the tag {@code property},
- * so that {@code .ci/long} runs it again with more cases.
- */
+/** Sizes the seeded loops of property tests. */
 public final class PropertyTests {
   private PropertyTests() {}
 

@@ -2,8 +2,8 @@ package dev.ordeal.workloads.jdbc;
 
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.cluster.Node;
-import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.harness.internal.interpreter.ClientContractException;
+import dev.ordeal.harness.internal.time.RunClock;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.internal.environment.Daemons;
 import java.sql.Connection;

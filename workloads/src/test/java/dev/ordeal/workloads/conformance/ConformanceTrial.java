@@ -2,7 +2,6 @@ package dev.ordeal.workloads.conformance;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.ordeal.testing.Survey;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -12,16 +11,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the conformance suite with 20 seeds per workload, or 100 in the survey, divided among the
+ * Runs the conformance suite with 100 seeds per workload, divided among the
  * workload's entries. Half of an entry's runs use the correct service, and the other half are
  * divided among its bugs. {@code -Dordeal.conformance.seeds} sets the seeds per workload, and
  * {@code -Dordeal.workloads=REGEX} selects entries.
  */
-@Tag("long")
+@Tag("benchmark")
 class ConformanceTrial {
   private static final String ENTRIES = "dev.ordeal.workloads.conformance.Entries#selected";
-  private static final int SEEDS =
-      Integer.getInteger("ordeal.conformance.seeds", Survey.size(20, 100));
+  private static final int SEEDS = Integer.getInteger("ordeal.conformance.seeds", 100);
 
   @TempDir private Path store;
 

@@ -1,8 +1,8 @@
 package dev.ordeal.workloads.conformance;
 
-import dev.ordeal.harness.client.internal.ThrownText;
 import dev.ordeal.harness.client.http.Http;
 import dev.ordeal.harness.client.http.Retries;
+import dev.ordeal.harness.client.internal.ThrownText;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.ConnectException;

@@ -97,7 +97,7 @@ class LaterFaultsTest {
     assertThat(isChecked).as("a bug of %s is reported", entry).isTrue();
   }
 
-  @Tag("long")
+  @Tag("benchmark")
   @ParameterizedTest
   @MethodSource(ENTRIES)
   void no_later_fault_hides_any_bug(Entry entry) {

@@ -95,7 +95,7 @@ class RecoveryChecksTest {
 
   @ParameterizedTest
   @MethodSource("entries")
-  @Tag("long")
+  @Tag("benchmark")
   void the_checks_do_not_disturb_a_correct_service(Entry entry) {
     Entry stepped =
         entry.adjusting((of, trial) ->

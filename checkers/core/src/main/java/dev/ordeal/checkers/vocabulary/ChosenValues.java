@@ -2,9 +2,9 @@ package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.Notation;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.checkers.vocabulary.Word.Unclear;
 import dev.ordeal.checkers.vocabulary.internal.Synonyms;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.vocabulary;
 
+import dev.ordeal.checkers.vocabulary.Word.Canonical;
 import dev.ordeal.checkers.vocabulary.internal.FunctionLookup;
 import dev.ordeal.checkers.vocabulary.internal.FunctionLookup.Kind;
-import dev.ordeal.checkers.vocabulary.Word.Canonical;
-import dev.ordeal.history.internal.ArenaWriter;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.ArenaWriter;
 import dev.ordeal.history.internal.PackedHistory;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.vocabulary;
 
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

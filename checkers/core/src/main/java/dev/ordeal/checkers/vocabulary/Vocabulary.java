@@ -215,7 +215,9 @@ public final class Vocabulary {
     return declared == null ? isOpenTo.test(operation) : declared.isEmpty();
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public Vocabulary needing(Set<Trait> more) {
     var all = new HashSet<>(traits);
     return all.addAll(more)
@@ -232,7 +234,9 @@ public final class Vocabulary {
         : this;
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public Set<Trait> traits() {
     return traits;
   }
@@ -325,18 +329,20 @@ public final class Vocabulary {
     return new LiveReader(all.toList());
   }
 
-  /** Returns the schemas of a function of a history; empty if it may have any values. 
- *
- * @hidden
- */
+  /**
+   * Returns the schemas of a function of a history; empty if it may have any values.
+   *
+   * @hidden
+   */
   public List<Word> words(String f) {
     return words.getOrDefault(renamed.getOrDefault(f, f), List.of());
   }
 
-  /** Returns the interpretation of an operation's function. 
- *
- * @hidden
- */
+  /**
+   * Returns the interpretation of an operation's function.
+   *
+   * @hidden
+   */
   public FunctionLookup lookup(Utterance operation) {
     String f = operation.f();
     if (ignored.contains(f)) {

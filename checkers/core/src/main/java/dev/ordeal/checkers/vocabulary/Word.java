@@ -25,26 +25,26 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
     this(f, input, answer, false);
   }
 
-  /** The result of interpreting an operation. 
- *
- * @hidden
- */
+  /**
+   * The result of interpreting an operation.
+   *
+   * @hidden
+   */
   public sealed interface Interpretation {}
 
   /**
    * The operation is in canonical form.
    *
    * @param isAnySuch whether that holds for every operation whose values have the same structure
-   
- *
- * @hidden
- */
+   * @hidden
+   */
   public record Plain(boolean isAnySuch) implements Interpretation {}
 
-  /** The operation is unambiguous, and {@code operation} is its canonical form. 
- *
- * @hidden
- */
+  /**
+   * The operation is unambiguous, and {@code operation} is its canonical form.
+   *
+   * @hidden
+   */
   public record Canonical(Utterance operation) implements Interpretation {}
 
   /**
@@ -53,13 +53,13 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
    * @param word the schema that it does not match
    * @param isResult whether the problem is in the result rather than the input
    * @param hint a hint on how to fix it; may be empty
-   
- *
- * @hidden
- */
+   * @hidden
+   */
   public record Unclear(Word word, boolean isResult, String hint) implements Interpretation {}
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public Interpretation interpret(Utterance operation) {
     Form invokedWith =
         isListedTwice(operation)
@@ -94,10 +94,11 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
         && !(list.size() == 2 && (list.get(1) == null || list.get(1) instanceof List));
   }
 
-  /** Returns whether the function takes no argument besides a key, and returns data. 
- *
- * @hidden
- */
+  /**
+   * Returns whether the function takes no argument besides a key, and returns data.
+   *
+   * @hidden
+   */
   public boolean isRead() {
     Shape plain = input.rule() instanceof KeyedShapes.Input keyed ? keyed.inner() : input;
     return (plain == Shapes.NAME || f.equals("get")) && !isAcknowledged();
@@ -123,29 +124,30 @@ public record Word(String f, Shape input, Shape answer, boolean isKeyed) {
   /**
    * Returns whether the input of an operation is the name of the single object. It is not if the
    * history repeats the result of a read in its invocation, as some do.
-   
- *
- * @hidden
- */
+   *
+   * @hidden
+   */
   public boolean isNamed(Utterance operation) {
     return input == Shapes.NAME
         && (isAcknowledged()
             || operation.seen() && !Objects.equals(operation.input(), operation.output()));
   }
 
-  /** Returns whether the result only acknowledges the operation, so that checkers ignore it. 
- *
- * @hidden
- */
+  /**
+   * Returns whether the result only acknowledges the operation, so that checkers ignore it.
+   *
+   * @hidden
+   */
   public boolean isAcknowledged() {
     Shape plain = answer.rule() instanceof KeyedShapes.ResultRule keyed ? keyed.inner() : answer;
     return plain == Shapes.DONE || plain == Shapes.ANYTHING;
   }
 
-  /** Returns an input or a result in canonical form without its key. 
- *
- * @hidden
- */
+  /**
+   * Returns an input or a result in canonical form without its key.
+   *
+   * @hidden
+   */
   public @Nullable Object inner(@Nullable Object value) {
     return isKeyed ? value instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : null : value;
   }

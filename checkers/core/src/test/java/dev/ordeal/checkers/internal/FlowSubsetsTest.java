@@ -2,8 +2,8 @@ package dev.ordeal.checkers.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.FlowSubsets.Move;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -12,10 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("property")
 class FlowSubsetsTest {
   private static final int SEEDS = PropertyTests.cases(2_000);
 

@@ -4,9 +4,8 @@ import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.formats.internal.Mapping;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.formats.internal.Mapping;
 import dev.ordeal.history.formats.internal.readers.FormatGuess;
 import dev.ordeal.history.formats.internal.readers.NotationLines;
 import dev.ordeal.history.formats.internal.readers.OpForms;
@@ -17,6 +16,7 @@ import dev.ordeal.history.formats.internal.syntax.EdnExport;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import dev.ordeal.history.formats.internal.syntax.Lines;
+import dev.ordeal.history.internal.Notation;
 import java.io.BufferedWriter;
 import java.io.EOFException;
 import java.io.IOException;
@@ -165,10 +165,11 @@ public enum HistoryFormat {
     return new Imported(result.history(), notes);
   }
 
-  /** Passes on the records of a file in a format, or else in the detected one. 
- *
- * @hidden
- */
+  /**
+   * Passes on the records of a file in a format, or else in the detected one.
+   *
+   * @hidden
+   */
   public static void read(InputStream in, @Nullable HistoryFormat given, OpRecords records)
       throws IOException {
     try {

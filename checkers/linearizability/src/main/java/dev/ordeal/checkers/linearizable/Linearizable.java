@@ -1,6 +1,5 @@
 package dev.ordeal.checkers.linearizable;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
@@ -9,6 +8,7 @@ import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.custom.CustomCode;
 import dev.ordeal.checkers.internal.custom.MissingElement;
 import dev.ordeal.checkers.internal.custom.ModifiedState;
@@ -24,9 +24,9 @@ import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import dev.ordeal.checkers.linearizable.internal.search.ContinuedClients;
 import dev.ordeal.checkers.models.Independent;
-import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.history.History;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -314,7 +314,9 @@ public final class Linearizable<S> implements Checker, CustomCode {
         : violations.unexplained(refuted.get(0));
   }
 
-  /** @hidden */
+  /**
+   * @hidden
+   */
   @Override
   public boolean hasCustomCode() {
     return isCustom(model);

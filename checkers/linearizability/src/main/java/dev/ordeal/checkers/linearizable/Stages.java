@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.linearizable;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Structure;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.linearizable.internal.Algorithms;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Algorithm;
 import dev.ordeal.checkers.linearizable.internal.algorithm.ByIntervals;

@@ -1,13 +1,13 @@
 package dev.ordeal.checkers.linearizable;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.internal.Diagnosis;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.OtherNames;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Refuted;

@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests histories in which most operations begin in the tick in which their client's last ended.
  */
 @Tag("ci")
-@Tag("property")
 class CoarseClockTest {
   private static final long MILLISECOND = 1_000_000;
 

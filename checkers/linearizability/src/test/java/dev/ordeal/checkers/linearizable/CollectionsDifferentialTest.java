@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Test;
  * agree with brute force and with the general search on random histories.
  */
 @Tag("ci")
-@Tag("property")
 class CollectionsDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(1_000);
 

@@ -15,10 +15,8 @@ import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("property")
 class GibbonsKorachTest {
   private static final int HISTORIES = PropertyTests.cases(8_000);
 

@@ -19,11 +19,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the local search against brute force, and tests its limits. */
-@Tag("property")
 class MinConflictsTest {
   private static final int HISTORIES = PropertyTests.cases(800);
   private static final long MILLISECOND = 1_000_000;

@@ -16,9 +16,9 @@ import dev.ordeal.checkers.models.OwnerAwareMutex;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.checkers.models.Semaphore;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;
+import dev.ordeal.history.internal.Notation;
 import dev.ordeal.testing.PropertyTests;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,7 +41,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * itself, but becomes so when any of its essential operations is left unconstrained.
  */
 @Tag("ci")
-@Tag("property")
 class MinimalWitnessTest {
   private static final int HISTORIES = PropertyTests.cases(1_000);
 
@@ -443,7 +442,7 @@ class MinimalWitnessTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void of_thousands_of_operations_is_small() {
     for (String name : List.of("register", "cas-register", "mutex", "owner-aware-mutex")) {
       var subject = Subject.named(name);

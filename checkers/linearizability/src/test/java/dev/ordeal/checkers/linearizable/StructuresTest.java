@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Test;
  * Tests that the specialised linearizability algorithms for locks, semaphores, counters, unique
  * IDs, logs and sets agree with brute force and with the general search on random histories.
  */
-@Tag("property")
 @Tag("ci")
 class StructuresTest {
   private static final int HISTORIES = PropertyTests.cases(400);

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the randomized tests of the importer with many seeds. */
-@Tag("long")
+@Tag("benchmark")
 class ImportSeedsIT {
 
   @Test

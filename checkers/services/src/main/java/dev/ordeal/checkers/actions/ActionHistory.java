@@ -1,6 +1,5 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Action.Attempt;
@@ -12,6 +11,7 @@ import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.RowChanges;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.events.Observers;

@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Entity;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.actions.internal.Views;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.Op;
 import java.util.Collections;

@@ -45,6 +45,7 @@ final class Doubts {
         anomalies.isEmpty() && !all.isEmpty()
             ? Verdict.unknown(all.get(0).cause(), all.get(0).subject(), all.get(0).text())
             : Verdict.of(anomalies).withCounts(counts);
-    return verdict.withEvidence(new Evidence(Map.of(), Map.of(), List.of(), List.of(), all, Map.of(), List.of()));
+    return verdict.withEvidence(
+        new Evidence(Map.of(), Map.of(), List.of(), List.of(), all, Map.of(), List.of()));
   }
 }

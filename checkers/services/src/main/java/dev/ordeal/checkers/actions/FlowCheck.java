@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -13,10 +12,11 @@ import dev.ordeal.checkers.actions.internal.Flows;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.FailureCause;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.ForeignRow;
 import dev.ordeal.checkers.actions.internal.ObservedIds;
@@ -10,6 +9,7 @@ import dev.ordeal.checkers.actions.internal.RowChanges.Change;
 import dev.ordeal.checkers.actions.internal.RowChanges.Direction;
 import dev.ordeal.checkers.actions.internal.RowKind;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.experiments.Symptom;
 import dev.ordeal.checkers.internal.judge.ControlledChecker.Need;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;

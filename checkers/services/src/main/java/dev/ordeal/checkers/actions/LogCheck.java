@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.actions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
@@ -13,10 +12,11 @@ import dev.ordeal.checkers.actions.internal.ObservedRows;
 import dev.ordeal.checkers.actions.internal.Recurrence;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,7 +64,10 @@ final class LogCheck {
     return doubts
         .verdict(findings)
         .withEvidence(
-            Evidence.of(obligations).and(new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of())));
+            Evidence.of(obligations)
+                .and(
+                    new Evidence(
+                        Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of())));
   }
 
   /** Returns whether events were reordered or runs overlapped. */

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.EffectRules.Range;
 import dev.ordeal.checkers.actions.internal.Entities;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

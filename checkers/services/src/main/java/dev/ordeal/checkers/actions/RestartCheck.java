@@ -1,16 +1,16 @@
 package dev.ordeal.checkers.actions;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.actions.internal.Action;
 import dev.ordeal.checkers.actions.internal.Action.Attempt;
 import dev.ordeal.checkers.actions.internal.Recurrence;
 import dev.ordeal.checkers.actions.internal.Rule;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.detectors;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.NodeFault;
 import dev.ordeal.checkers.NodeFault.How;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.List;

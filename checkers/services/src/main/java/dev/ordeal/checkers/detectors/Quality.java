@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.detectors;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.NodeFault;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

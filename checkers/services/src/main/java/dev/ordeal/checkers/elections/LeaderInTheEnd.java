@@ -1,19 +1,19 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.internal.progress.EarlierPhase;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ClientNodes;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;

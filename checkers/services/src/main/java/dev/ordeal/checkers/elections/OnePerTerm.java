@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.elections;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.lock;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Lease;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;

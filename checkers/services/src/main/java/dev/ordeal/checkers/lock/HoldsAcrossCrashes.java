@@ -1,10 +1,10 @@
 package dev.ordeal.checkers.lock;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Lease;
 import dev.ordeal.checkers.Obligation;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
@@ -13,9 +13,9 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.Moment;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.Notation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.lock;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Lease;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

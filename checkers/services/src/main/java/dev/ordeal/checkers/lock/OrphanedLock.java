@@ -9,9 +9,9 @@ import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;
+import dev.ordeal.history.internal.Notation;
 import java.util.Optional;
 
 /**

@@ -2,11 +2,11 @@ package dev.ordeal.checkers.logs;
 
 import static dev.ordeal.checkers.logs.LogAnomaly.LOST_COMMIT;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
@@ -15,8 +15,8 @@ import dev.ordeal.checkers.logs.Violations.Proof;
 import dev.ordeal.checkers.logs.internal.Commits;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

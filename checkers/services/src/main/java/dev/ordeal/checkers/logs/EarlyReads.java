@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.logs;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.logs.Violations.Proof;
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.history.History;

@@ -2,13 +2,13 @@ package dev.ordeal.checkers.logs;
 
 import dev.ordeal.checkers.logs.internal.LogSteps;
 import dev.ordeal.checkers.vocabulary.Form;
-import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Shape.Holds;
 import dev.ordeal.checkers.vocabulary.Shapes;
 import dev.ordeal.checkers.vocabulary.Utterance;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.routes;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.events.FaultTargets.Link;
 import dev.ordeal.checkers.internal.facts.LinkFacts;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;

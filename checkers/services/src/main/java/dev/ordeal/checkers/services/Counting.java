@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Model.Call;
@@ -9,6 +8,7 @@ import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.finalstate.Shortfall;
 import dev.ordeal.checkers.linearizable.Linearizable;

@@ -1,13 +1,13 @@
 package dev.ordeal.checkers.services;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.checkers.internal.timeline.ActiveNodes;

@@ -45,10 +45,11 @@ public final class ServiceCheckers {
   private static final KeptElements EFFECTS =
       new KeptElements("request", "effects", "lost-effect", "repeated-effect", false, false);
 
-  /** The checks of sets and logs. 
- *
- * @hidden
- */
+  /**
+   * The checks of sets and logs.
+   *
+   * @hidden
+   */
   public static final List<KeptElements> GROWING = List.of(SET, LOG);
 
   private ServiceCheckers() {}

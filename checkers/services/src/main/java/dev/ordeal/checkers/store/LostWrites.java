@@ -1,7 +1,6 @@
 package dev.ordeal.checkers.store;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
@@ -9,6 +8,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.finalstate.FinalReads.Deciding;
 import dev.ordeal.checkers.internal.finalstate.Shortfall;
@@ -16,8 +16,8 @@ import dev.ordeal.checkers.store.internal.KeyUpdates;
 import dev.ordeal.checkers.store.internal.KeyUpdates.Read;
 import dev.ordeal.checkers.store.internal.KeyUpdates.Update;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

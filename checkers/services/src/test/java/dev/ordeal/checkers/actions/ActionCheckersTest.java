@@ -12,12 +12,12 @@ import static dev.ordeal.history.Op.Type.OK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.actions.internal.Declaration;
 import dev.ordeal.checkers.actions.internal.Rule;
 import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
  * ids to actions, and every path of each entity through the flow.
  */
 @Tag("ci")
-@Tag("property")
 class FlowDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(150);
 

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the checks of event order, jobs and views with their definitions. */
-@Tag("property")
 @Tag("ci")
 class LogDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(150);

@@ -15,14 +15,12 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the failure detector checker with its documented guarantee, evaluated for every tick of
  * a random history.
  */
-@Tag("property")
 class DetectorDifferentialTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final long TICK = 1_000_000;

@@ -11,10 +11,8 @@ import dev.ordeal.history.Op;
 import dev.ordeal.testing.PropertyTests;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("property")
 class TokenOrderTest {
   private static final int HISTORIES = PropertyTests.cases(2_000);
 

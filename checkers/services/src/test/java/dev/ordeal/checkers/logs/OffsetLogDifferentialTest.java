@@ -24,14 +24,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checker with a search through all contents of a short log, for one that explains
  * every result of a random history.
  */
-@Tag("property")
 class OffsetLogDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(2_000);
   private static final int OFFSETS = 5;

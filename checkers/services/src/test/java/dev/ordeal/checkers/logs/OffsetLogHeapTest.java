@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that a history of a million operations and its check fit into a heap of 256 MB. */
-@Tag("long")
+@Tag("benchmark")
 class OffsetLogHeapTest {
   @ParameterizedTest
   @CsvSource({"1_000_000, ': VALID'", "1_000_000 lossy, ': INVALID {lost-record'"})

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checkers.Checkers;
 import dev.ordeal.checkers.Obligation;
-import dev.ordeal.checkers.internal.endings.SuspiciousEndings;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.internal.AnomalyTable;
+import dev.ordeal.checkers.internal.endings.SuspiciousEndings;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.ImportOptions;

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * Compares the routing checker with its documented guarantee, evaluated for every interval of a
  * random history on a ring of four nodes.
  */
-@Tag("property")
 @Tag("ci")
 class RouteDifferentialTest {
   private static final int NODES = 4;

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Test;
  * Tests that the exact counter checker and the counter model both agree with an enumeration of all
  * orders on small random histories.
  */
-@Tag("property")
 class CountingDifferentialTest {
 
   private static final int HISTORIES = PropertyTests.cases(1_500);

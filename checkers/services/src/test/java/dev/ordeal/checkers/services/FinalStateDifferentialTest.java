@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
  * Compares the checkers of final-state guarantees, such as durability and convergence, with direct
  * implementations of their definitions on small random histories with a final phase.
  */
-@Tag("property")
 @Tag("ci")
 class FinalStateDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(500);

@@ -24,7 +24,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares the checkers of logs, sets, job queues, rate limits and caches with naive
  * implementations of their guarantees on small random histories.
  */
-@Tag("property")
 class GuaranteesDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(800);
   private static final long MS = 1_000_000;

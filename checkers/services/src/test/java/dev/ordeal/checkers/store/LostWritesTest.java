@@ -15,14 +15,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that {@link LostWrites} requires the final read of a key to return each acknowledged write
  * or a value that may have overwritten it.
  */
-@Tag("property")
 class LostWritesTest {
   private static final int HISTORIES = PropertyTests.cases(5_000);
   private static final String HEAL = "nemesis invoke heal\nnemesis info heal\n";

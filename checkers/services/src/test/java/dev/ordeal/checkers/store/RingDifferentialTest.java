@@ -13,14 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Compares the checkers of replica convergence and key placement with direct implementations of
  * their definitions on random responses.
  */
-@Tag("property")
 class RingDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(1_000);
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");

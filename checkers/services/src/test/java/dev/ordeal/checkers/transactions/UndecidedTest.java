@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that banks and counters are decided despite timeouts, and are not valid if they are not.
  */
 @Tag("ci")
-@Tag("property")
 class UndecidedTest {
   private static final int SEEDS = PropertyTests.cases(600);
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f", "g", "h");

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.sessions;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

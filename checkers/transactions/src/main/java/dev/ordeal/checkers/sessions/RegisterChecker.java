@@ -4,9 +4,9 @@ import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.checkers.models.RegisterStore;
-import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.checkers.vocabulary.Reading;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
+import dev.ordeal.checkers.vocabulary.internal.ImportTraits;
 import dev.ordeal.history.History;
 
 /**

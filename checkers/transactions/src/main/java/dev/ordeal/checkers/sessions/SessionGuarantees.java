@@ -1,12 +1,12 @@
 package dev.ordeal.checkers.sessions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.anomalies.internal.Diagnosis;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.Collections;

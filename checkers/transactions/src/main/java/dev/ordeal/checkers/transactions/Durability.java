@@ -1,11 +1,11 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.progress.EarlierPhase;
 import dev.ordeal.checkers.transactions.internal.bank.BankDurability;
 import dev.ordeal.checkers.transactions.internal.durability.KeyDurability;

@@ -1,13 +1,13 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget.Limit;
 import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
+import dev.ordeal.checkers.internal.budget.Budget.Limit;
 import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
 import dev.ordeal.checkers.linearizable.internal.graph.LinearizationCheck;
 import dev.ordeal.checkers.models.TransactionStore;

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.transactions;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model.Call;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.linearizable.internal.graph.Confirmation;
 import dev.ordeal.checkers.linearizable.internal.graph.PrecedenceGraph;
 import dev.ordeal.checkers.linearizable.internal.graph.WitnessCheck;

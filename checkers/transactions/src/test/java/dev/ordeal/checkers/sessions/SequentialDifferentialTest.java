@@ -10,14 +10,12 @@ import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the sequential consistency checker agrees with brute force on random histories, and
  * that its witnesses are correct and minimal.
  */
-@Tag("property")
 class SequentialDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(10_000);
 

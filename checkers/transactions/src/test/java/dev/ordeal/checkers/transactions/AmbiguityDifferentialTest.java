@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests repeated values, initial values and mixed histories against independent results. */
-@Tag("property")
 @Tag("ci")
 class AmbiguityDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(200);

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that the bank checker detects lost transfers and missing accounts. A brute-force oracle
  * covers the weaker isolation levels.
  */
-@Tag("property")
 class BankDurabilityTest {
   private static final int SEEDS = PropertyTests.cases(1_000);
   private static final List<String> ACCOUNTS = List.of("a", "b", "c", "d", "e", "f");

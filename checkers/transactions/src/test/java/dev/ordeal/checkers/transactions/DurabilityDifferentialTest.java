@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * node and key, some order of the committed transactions must produce the value that the node
  * returned last.
  */
-@Tag("property")
 class DurabilityDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(400);
   private static final List<String> KEYS = List.of("x", "y");

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Compares the transaction checker and its names with an independent check of simple invariants.
  */
 @Tag("ci")
-@Tag("property")
 class LawsDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(200);
   private static final Isolation STRICT = Isolation.STRICT_SERIALIZABLE;

@@ -10,14 +10,12 @@ import dev.ordeal.testing.PropertyTests;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the precedence graph confirms exactly the right verdicts on transactions. */
-@Tag("property")
 class TransactionConfirmationTest {
   private static final int SEEDS = PropertyTests.cases(100);
 

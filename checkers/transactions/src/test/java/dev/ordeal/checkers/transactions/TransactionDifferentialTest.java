@@ -14,14 +14,12 @@ import dev.ordeal.history.History;
 import dev.ordeal.testing.PropertyTests;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the transaction checkers agree with brute force on small random histories of
  * registers, lists and banks.
  */
-@Tag("property")
 class TransactionDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(500);
   private static final int TRANSACTIONS = 6;

@@ -84,8 +84,7 @@ public interface Network {
      *
      * @param isOfRequests whether an HTTP/2 connection loses only its next request
      */
-    record Silencing(boolean isOfRequests) implements OfConnections {
-    }
+    record Silencing(boolean isOfRequests) implements OfConnections {}
 
     /**
      * Makes the open connections to PostgreSQL, Redis, MySQL or MariaDB read-only until their

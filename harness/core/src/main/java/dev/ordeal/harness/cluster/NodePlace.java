@@ -10,11 +10,10 @@ import java.util.TreeMap;
  * The values that a node needs in order to start and to join its cluster.
  *
  * <p>A connection to an advertised address continues through the link from the node that opened it.
- * If Ordeal cannot find the connection's process, as without {@code lsof} on macOS,
- * this works only if a single node can be the sender. Even the connections of observers
- * then take that node's link. If a connection to a service with several replicas closes before its
- * sender is found, its data bypasses the links, but is dropped while any link to that replica is
- * cut.
+ * If Ordeal cannot find the connection's process, as without {@code lsof} on macOS, this works only
+ * if a single node can be the sender. Even the connections of observers then take that node's link.
+ * If a connection to a service with several replicas closes before its sender is found, its data
+ * bypasses the links, but is dropped while any link to that replica is cut.
  *
  * @param name the name of the node, such as {@code n1}
  * @param listen the address on which the node must listen, for both clients and peers

@@ -45,9 +45,9 @@ import java.util.Set;
  * link-unverified}.
  *
  * <p>{@code sock_diag} needs Linux 4.6 and its module {@code tcp_diag}. Ordeal reads it in a helper
- * JVM. Without {@code sock_diag}, Ordeal polls the
- * TCP table for connections in the state TIME_WAIT, on macOS with {@code netstat}. It then counts
- * only those that the test cannot have opened, and does not extrapolate.
+ * JVM. Without {@code sock_diag}, Ordeal polls the TCP table for connections in the state
+ * TIME_WAIT, on macOS with {@code netstat}. It then counts only those that the test cannot have
+ * opened, and does not extrapolate.
  *
  * <p>The measurement is incomplete in these cases, which can make a link {@code link-unmeasured}.
  * The links of the clients are exempt if their proxies carried a request for each successful

@@ -3,7 +3,6 @@ package dev.ordeal.harness.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.ordeal.testing.Resets;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
@@ -76,7 +75,6 @@ class OutcomesOfSocketsTest {
 
   @Test
   void the_connection_is_reset() throws IOException {
-    Resets.assumeReported();
     try (var server = new ServerSocket(0, 50, LOOPBACK);
         var client = connected(server.getLocalSocketAddress(), LONG_MILLIS)) {
       client.getOutputStream().write(1);

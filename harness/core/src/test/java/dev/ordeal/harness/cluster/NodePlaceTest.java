@@ -21,7 +21,10 @@ class NodePlaceTest {
           at(2),
           new TreeMap<>(Map.of("n1", at(1), "n3", at(3))),
           "/data",
-          new TreeMap<>(Map.of("peer", PEER)), List.of(), List.of(), Optional.empty());
+          new TreeMap<>(Map.of("peer", PEER)),
+          List.of(),
+          List.of(),
+          Optional.empty());
 
   private static HostPort at(int port) {
     return new HostPort("h", port);

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.junit;
 
-import dev.ordeal.results.internal.store.Settings;
 import dev.ordeal.results.internal.environment.ShellSyntax;
+import dev.ordeal.results.internal.store.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.testnode.TwoPortsMain;
-import dev.ordeal.testing.Resets;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
@@ -44,7 +43,6 @@ public abstract class PortsConformance {
 
   @Test
   void links_end_streams_as_tcp_does(@TempDir Path folder) throws Exception {
-    Resets.assumeReported();
     try (var cluster = backend().open(new Site(1, folder, folder.resolve("data")))) {
       var n1 = text(cluster.nodes().get(0).address());
       var viaN1 = TwoPortsMain.VIA + " " + places.get("n1").peers("peer").get("n2") + " ";

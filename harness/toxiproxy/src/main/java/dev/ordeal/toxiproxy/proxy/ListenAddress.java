@@ -42,10 +42,11 @@ public record ListenAddress(
     return new ListenAddress(text, Optional.empty(), Optional.of(problem));
   }
 
-  /** Returns the address to which a listener is actually bound. 
- *
- * @hidden
- */
+  /**
+   * Returns the address to which a listener is actually bound.
+   *
+   * @hidden
+   */
   public static ListenAddress bound(InetSocketAddress socket) {
     String text = isWildcard(socket) ? "[::]:" + socket.getPort() : HostPort.format(socket);
     return new ListenAddress(text, Optional.of(socket), Optional.empty());
@@ -54,10 +55,9 @@ public record ListenAddress(
   /**
    * Returns whether a proxy at this address already satisfies a request for the other. Port 0
    * always requests a new port, and all spellings of the wildcard address are equivalent.
-   
- *
- * @hidden
- */
+   *
+   * @hidden
+   */
   public boolean same(ListenAddress other) {
     if (socket.isEmpty() || other.socket.isEmpty()) {
       return text.equals(other.text);

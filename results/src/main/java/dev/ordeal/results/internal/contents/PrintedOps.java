@@ -1,8 +1,8 @@
 package dev.ordeal.results.internal.contents;
 
 import dev.ordeal.checkers.internal.events.EventDetails;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 
 /** Prints ops for a reader, in the notation of histories. */

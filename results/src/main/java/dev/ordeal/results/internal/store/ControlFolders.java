@@ -9,9 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Stores the fault-free controls of a run, and their results in its history.
- */
+/** Stores the fault-free controls of a run, and their results in its history. */
 public final class ControlFolders {
   private ControlFolders() {}
 

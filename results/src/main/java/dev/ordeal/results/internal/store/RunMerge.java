@@ -27,9 +27,7 @@ import java.util.stream.Stream;
  */
 public final class RunMerge {
 
-  /**
-   * What happened to a run.
-   */
+  /** What happened to a run. */
   public enum Result {
     /** The store did not have the run. */
     NEW,

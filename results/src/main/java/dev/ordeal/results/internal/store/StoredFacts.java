@@ -1,25 +1,15 @@
 package dev.ordeal.results.internal.store;
 
-import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.Obligation;
-import dev.ordeal.checkers.Obligation.Kind;
-import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.results.StoredRun;
-import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.internal.EarlierFormats;
 import dev.ordeal.results.run.internal.FactsJson;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
-/**
- * Stores the facts of a run beside its history, and reads them for a recheck.
- */
+/** Stores the facts of a run beside its history, and reads them for a recheck. */
 public final class StoredFacts {
   private static final String FILE = "facts.json";
 

@@ -12,9 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Formats a run that has a stored verdict, but whose history is now missing or truncated.
- */
+/** Formats a run that has a stored verdict, but whose history is now missing or truncated. */
 public final class IncompleteText {
   private IncompleteText() {}
 

@@ -15,9 +15,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/**
- * Formats the availability, latency and recovery metrics of a verdict.
- */
+/** Formats the availability, latency and recovery metrics of a verdict. */
 public final class RecoveryText {
   private static final int NAME_WIDTH = 30;
 

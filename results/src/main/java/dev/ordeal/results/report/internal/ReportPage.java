@@ -16,9 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 
-/**
- * Renders a run as a self-contained HTML report that needs no other file and no network.
- */
+/** Renders a run as a self-contained HTML report that needs no other file and no network. */
 public final class ReportPage {
   /** The file name of the report in a run directory. */
   public static final String FILE = "report.html";
@@ -26,7 +24,7 @@ public final class ReportPage {
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/";
 
   /** The scripts in load order: later ones depend on earlier ones. */
-  public static final List<String> SCRIPTS =
+  private static final List<String> SCRIPTS =
       List.of(
           "elements.js",
           "run.js",

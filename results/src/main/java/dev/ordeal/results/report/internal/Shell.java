@@ -4,9 +4,7 @@ import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Quotes and splits commands for a POSIX shell.
- */
+/** Quotes and splits commands for a POSIX shell. */
 public final class Shell {
   private Shell() {}
 

@@ -16,7 +16,7 @@ public final class StorePage {
   /** The file name of the index in the store's root directory. */
   public static final String FILE = "index.html";
 
-  public static final List<String> SCRIPTS = List.of("elements.js", "store.js");
+  private static final List<String> SCRIPTS = List.of("elements.js", "store.js");
 
   private static final int WORDS = 300;
   private static final HtmlPage PAGE = HtmlPage.of("store.html", SCRIPTS);

@@ -2,10 +2,10 @@ package dev.ordeal.results.report.internal;
 
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Evidence.NoteKind;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.internal.judge.VerdictPolicy;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

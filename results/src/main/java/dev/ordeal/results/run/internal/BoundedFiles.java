@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/**
- * Reads small text files that may be untrusted.
- */
+/** Reads small text files that may be untrusted. */
 public final class BoundedFiles {
 
   private BoundedFiles() {}

@@ -4,9 +4,7 @@ import dev.ordeal.checkers.internal.custom.Frames;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/**
- * Thrown when a checker fails without a verdict. The message gives the cause and a remedy.
- */
+/** Thrown when a checker fails without a verdict. The message gives the cause and a remedy. */
 public final class BrokenChecker extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final long MEBIBYTE = 1 << 20;

@@ -177,14 +177,14 @@ final class ConclusionJson {
 
   static Conclusion conclusion(PlainFields fields) {
     return new Conclusion(
-            fields.constant("outcome", Outcome.class),
-            fields.maybeObject("verdict").map(ConclusionJson::verdict),
-            fields.text("message"),
-            fields.texts("suppressed"),
-            fields.instant("ended"),
-            PhaseJson.phases(fields),
-            MetricJson.metrics(fields),
- fields.maybe("broken_checker", PlainFields::flag).orElse(false));
+        fields.constant("outcome", Outcome.class),
+        fields.maybeObject("verdict").map(ConclusionJson::verdict),
+        fields.text("message"),
+        fields.texts("suppressed"),
+        fields.instant("ended"),
+        PhaseJson.phases(fields),
+        MetricJson.metrics(fields),
+        fields.maybe("broken_checker", PlainFields::flag).orElse(false));
   }
 
   private static Verdict verdict(PlainFields fields) {

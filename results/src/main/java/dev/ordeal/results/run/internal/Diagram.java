@@ -30,9 +30,7 @@ public record Diagram(
 
   private static final int MOST_BYTES = 16 << 20;
 
-  /**
-   * What a row shows.
-   */
+  /** What a row shows. */
   public enum Kind {
     /** Messages that are not part of a witness operation. */
     MESSAGE,

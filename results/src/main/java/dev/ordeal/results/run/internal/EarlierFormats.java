@@ -57,7 +57,8 @@ public final class EarlierFormats {
     if (!RELEASED.contains(version)) {
       throw new IllegalArgumentException(
           "its version is %d, but this release of Ordeal reads only the format versions %s%s"
-              .formatted(version, RELEASED, version > RunJson.VERSION ? ": use a newer Ordeal" : ""));
+              .formatted(
+                  version, RELEASED, version > RunJson.VERSION ? ": use a newer Ordeal" : ""));
     }
     if (version == RunJson.VERSION || !fields.has("outcome")) {
       return file;

@@ -25,15 +25,11 @@ import dev.ordeal.results.internal.secrets.Secrets;
 import dev.ordeal.results.run.CorruptRunException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
-/**
- * Writes and reads {@code experiments.json}.
- */
+/** Writes and reads {@code experiments.json}. */
 public final class ExperimentJson {
   private static final int MAX_BYTES = 64 << 20;
 

@@ -8,9 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Writes and reads {@code facts.json}.
- */
+/** Writes and reads {@code facts.json}. */
 public final class FactsJson {
   private static final int MAX_BYTES = 16 << 20;
 

@@ -11,18 +11,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Converts between JSON text and plain data. Parsing is strict and limits the nesting depth.
- */
+/** Converts between JSON text and plain data. Parsing is strict and limits the nesting depth. */
 public final class Json {
 
   private static final int MAX_DEPTH = 200;
 
   private Json() {}
 
-  /**
-   * Thrown when a text is not a valid JSON object.
-   */
+  /** Thrown when a text is not a valid JSON object. */
   public static final class BadJsonException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -26,8 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the verdicts of the default plan on a database that fails over. */
-@Tag("long")
-@Tag("servers")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class FailoverVerdictsTrial {
   private static final String URL =

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that SIGTERM arrives while a batch in an SQL transaction has items left. */
 @Tag("ci")
-@Tag("servers")
 @ExtendWith(OrdealExtension.class)
 class GracefulStopIT {
   private static final String URL = "jdbc:postgresql://${db.address}/postgres?user=postgres";

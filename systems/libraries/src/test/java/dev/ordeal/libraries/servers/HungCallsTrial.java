@@ -27,8 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 
 /** Tests which waits on silent connections are hangs, and what an accepted one may not hide. */
-@Tag("long")
-@Tag("servers")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class HungCallsTrial {
 

@@ -19,7 +19,7 @@ import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
 @RequiresContainers
-@Tag("long")
+@Tag("benchmark")
 class KafkaContainersIT {
   /** The usual two listeners: one for the host, which is published, and one for containers. */
   private static final String COMPOSE =

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests whole trials whose link faults make a producer reconnect to the advertised address. */
-@Tag("servers")
-@Tag("long")
+@Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
 class KafkaLinkIT {
   @Test

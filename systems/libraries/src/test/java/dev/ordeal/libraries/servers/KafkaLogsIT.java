@@ -14,12 +14,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("ci")
-@Tag("servers")
 @ExtendWith(OrdealExtension.class)
 class KafkaLogsIT {
   /** An isolated broker keeps reconnecting to its own controller, which is no bypass of a link. */
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void compacted_topics_and_the_newer_group_protocol_survive_partitions(Trial trial) {
     var logs =
         KafkaLogs.connector()

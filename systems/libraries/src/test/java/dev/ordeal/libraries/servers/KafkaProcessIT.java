@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
-@Tag("servers")
 class KafkaProcessIT {
   @TempDir private Path folder;
 
@@ -42,7 +41,7 @@ class KafkaProcessIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void a_local_broker_is_behind_the_link_of_its_sender() throws Exception {
     try (var cluster = Clusters.open(stack(Service.kafka("kafka")), folder)) {
       Clusters.assertKafkaIsBehindLink(cluster, "app");
@@ -72,7 +71,7 @@ class KafkaProcessIT {
 
   /** Runs the command of a host on this machine, where it needs only its files and ports. */
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void a_broker_on_a_host_has_the_features_of_its_version() throws Exception {
     var broker = Service.kafka("kafka").replicated();
     try (var cluster = Clusters.open(Stack.of(RemoteForms.of(broker)), folder)) {
@@ -102,7 +101,7 @@ class KafkaProcessIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void events_of_one_key_in_several_partitions_have_no_order() throws Exception {
     var kafka = Service.kafka("kafka").arguments("--override", "num.partitions=4");
     try (var cluster = Clusters.open(stack(kafka), folder)) {
@@ -119,7 +118,7 @@ class KafkaProcessIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void a_broker_starts_with_log_folders_of_the_tests_choice() throws Exception {
     var kafka =
         Service.kafka("kafka")
@@ -130,7 +129,7 @@ class KafkaProcessIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void replicas_form_a_cluster_whose_traffic_passes_through_the_links() throws Exception {
     try (var cluster = Clusters.open(stack(Service.kafka("kafka").replicas(3)), folder)) {
       var app = Clusters.node(cluster, "app");

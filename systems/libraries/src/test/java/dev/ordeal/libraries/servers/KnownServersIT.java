@@ -22,7 +22,6 @@ import redis.clients.jedis.Jedis;
 
 /** Runs the local servers and the built-in probes against the real programs. */
 @Tag("ci")
-@Tag("servers")
 class KnownServersIT {
   static final String MARIADB =
       """
@@ -108,8 +107,7 @@ class KnownServersIT {
   }
 
   @Test
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void mongodb_understands_its_probe() throws IOException {
     Clusters.assumeInstalled("mongod");
     assertThat(response(Service.mongodb("db"), Question.mongodb())).contains("maxWireVersion");

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Test;
 
 /** Tests that the restarts grow with the commits of an application, and not with its statements. */
 @Tag("ci")
-@Tag("servers")
 class LongTransactionIT {
   private static final String URL = "jdbc:postgresql://${db.address}/postgres?user=postgres";
   private static final int TABLES = 20;

@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * MySQL server instead.
  */
 @Tag("ci")
-@Tag("servers")
 class MysqlFailoverIT extends SqlFailoverMatrix {
   private static final String MYSQL = "mysql:sslMode=DISABLED";
   private static final String PREPARED = "&useServerPrepStmts=true&cachePrepStmts=true";

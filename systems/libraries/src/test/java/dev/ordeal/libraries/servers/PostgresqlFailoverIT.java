@@ -16,7 +16,6 @@ import org.postgresql.PGConnection;
 
 /** Tests pgjdbc against PostgreSQL. */
 @Tag("ci")
-@Tag("servers")
 class PostgresqlFailoverIT extends SqlFailoverMatrix {
   @BeforeAll
   void open(@TempDir Path folder) throws Exception {

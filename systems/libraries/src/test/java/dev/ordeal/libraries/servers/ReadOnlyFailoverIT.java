@@ -23,8 +23,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Tests {@code failover db read-only} with real servers and their client libraries. */
-@Tag("long")
-@Tag("servers")
+@Tag("benchmark")
 class ReadOnlyFailoverIT {
   private static final String FAILOVER = "failover db read-only";
   private static final String LARGE = "x".repeat(300_000);

@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Redis Cluster gossips the addresses of its nodes, and sends them to clients in redirections. */
-@Tag("long")
-@Tag("servers")
+@Tag("benchmark")
 class RedisClusterIT {
   private static final Duration AMPLE = Duration.ofMinutes(2);
 

@@ -37,7 +37,6 @@ import redis.clients.jedis.RedisProtocol;
 
 /** Tests a read-only failover with each way in which Jedis and Lettuce use Redis 7. */
 @Tag("ci")
-@Tag("servers")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RedisFailoverIT {
   private static final String WRITE = "return redis.call('incr', 'n')";

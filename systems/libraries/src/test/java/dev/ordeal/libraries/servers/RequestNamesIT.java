@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the names of the requests of real SQL drivers, and faults on both sides of a commit. */
-@Tag("long")
-@Tag("servers")
+@Tag("benchmark")
 class RequestNamesIT {
   private static final String COMMIT = "\"COMMIT after INSERT orders\"";
 

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * server's own client.
  */
 @Tag("ci")
-@Tag("servers")
 class ServerAccessIT {
   @TempDir private Path folder;
 
@@ -281,8 +280,7 @@ class ServerAccessIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("long")
-  @Tag("real")
+  @Tag("benchmark")
   void the_cookie_of_rabbitmq_is_private(boolean isReplicated) throws IOException {
     Clusters.assumeInstalled("rabbitmq-server");
     var mq = Service.rabbitmq("mq");

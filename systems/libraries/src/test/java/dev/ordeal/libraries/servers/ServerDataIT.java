@@ -7,9 +7,9 @@ import dev.ordeal.harness.cluster.Cluster;
 import dev.ordeal.harness.cluster.Disks;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Processes;
-import dev.ordeal.harness.internal.disks.FuseSupport;
 import dev.ordeal.harness.cluster.services.Service;
 import dev.ordeal.harness.cluster.services.Stack;
+import dev.ordeal.harness.internal.disks.FuseSupport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -25,7 +25,6 @@ import redis.clients.jedis.Jedis;
  * Checks that the local servers create their data as configured, and keep what they acknowledge.
  */
 @Tag("ci")
-@Tag("servers")
 class ServerDataIT {
   private static final String POSTGRESQL = "jdbc:postgresql://%s/postgres?user=postgres";
   private static final String MYSQL = "jdbc:mariadb://%s/test?user=root";
@@ -83,8 +82,7 @@ class ServerDataIT {
   }
 
   @Test
-  @Tag("long")
-  @Tag("fuse")
+  @Tag("benchmark")
   void redis_keeps_its_writes_at_a_kill_on_a_slow_disk_and_in_a_power_loss() throws IOException {
     Clusters.assumeInstalled("redis-server");
     assumeFuse();
@@ -110,16 +108,14 @@ class ServerDataIT {
   }
 
   @Test
-  @Tag("long")
-  @Tag("fuse")
+  @Tag("benchmark")
   void postgresql_keeps_its_data_in_a_power_loss() throws Exception {
     Clusters.assumePostgresql();
     assertSurvivesPowerLoss(Service.postgres("db"), POSTGRESQL);
   }
 
   @Test
-  @Tag("long")
-  @Tag("fuse")
+  @Tag("benchmark")
   void mysql_keeps_its_data_in_a_power_loss() throws Exception {
     Clusters.assumeInstalled("mysqld");
     assertSurvivesPowerLoss(Service.mysql("db"), MYSQL);
@@ -135,7 +131,7 @@ class ServerDataIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("benchmark")
   void mysql_creates_its_data_with_the_options_that_are_fixed_in_it() throws Exception {
     Clusters.assumeInstalled("mysqld");
     var server =

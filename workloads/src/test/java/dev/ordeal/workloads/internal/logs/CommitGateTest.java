@@ -24,7 +24,14 @@ class CommitGateTest {
   private Context context() {
     var processes = ProcessSet.of(2, false);
     now++;
-    return new Context(now, processes, processes, 0, isNemesisBusy ? now : disturbed, Optional.empty(), Load.UNCHANGED);
+    return new Context(
+        now,
+        processes,
+        processes,
+        0,
+        isNemesisBusy ? now : disturbed,
+        Optional.empty(),
+        Load.UNCHANGED);
   }
 
   private void observe(Op event) {

@@ -2,9 +2,9 @@ package dev.ordeal.checkers.internal.audit;
 
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Operation;
+import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -39,9 +39,7 @@ public final class Budget {
   private long spent;
   private long nextPoll = UNITS_PER_POLL;
 
-  /**
-   * The limit that ended a search.
-   */
+  /** The limit that ended a search. */
   public enum Limit {
     TIME,
     MEMORY,

@@ -4,7 +4,6 @@ import dev.ordeal.checkers.internal.thresholds.Thresholds;
 import dev.ordeal.history.internal.fields.PlainFields;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * The direct traffic to a link's receiver that its sender may have sent, and that no observer or

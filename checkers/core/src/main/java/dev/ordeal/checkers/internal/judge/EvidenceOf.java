@@ -15,9 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Derives {@link Evidence} from a history: which operations ran, and under which faults.
- */
+/** Derives {@link Evidence} from a history: which operations ran, and under which faults. */
 public final class EvidenceOf {
   private EvidenceOf() {}
 

@@ -4,13 +4,13 @@ import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Checker;
 import dev.ordeal.checkers.Evidence;
 import dev.ordeal.checkers.Gap;
-import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.Verdict.Validity;
 import dev.ordeal.checkers.internal.Findings;
 import dev.ordeal.checkers.internal.NodeAnomalies;
 import dev.ordeal.checkers.internal.NodeAssertions;
 import dev.ordeal.checkers.internal.facts.RunFacts;
+import dev.ordeal.checkers.internal.recovery.RecoveryOf;
 import dev.ordeal.checkers.internal.rules.AvailabilityRule;
 import dev.ordeal.checkers.internal.rules.BypassedNodes;
 import dev.ordeal.checkers.internal.rules.ClientRule;
@@ -162,7 +162,8 @@ public final class Judge {
         isUndecided ? Validity.UNKNOWN : Validity.INVALID,
         proved,
         isUndecided ? gaps.getFirst().text() : found.reason(),
-        new Evidence(Map.of(), Map.of(), missing, List.of(), gaps, Map.of(), List.of()).and(found.evidence()),
+        new Evidence(Map.of(), Map.of(), missing, List.of(), gaps, Map.of(), List.of())
+            .and(found.evidence()),
         found.stats(),
         parts,
         counts);

@@ -136,6 +136,7 @@ record SessionEvidence(List<Verdict> all, List<Verdict> complete) {
         a.applied() + b.applied(),
         a.bit() + b.bit(),
         a.healed() + b.healed(),
-        a.inFlight() + b.inFlight(), List.of());
+        a.inFlight() + b.inFlight(),
+        List.of());
   }
 }

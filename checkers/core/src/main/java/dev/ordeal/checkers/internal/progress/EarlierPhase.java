@@ -8,8 +8,8 @@ import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.Events;
 import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.function.Function;
 
 /** Keeps a fault that follows a heal of all faults from hiding a failure to recover from them. */

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.internal.recovery;
 
+import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
 import dev.ordeal.checkers.internal.recovery.Availability.Spell;
 import dev.ordeal.checkers.internal.recovery.Availability.Tries;
-import dev.ordeal.checkers.internal.Frequencies;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

@@ -66,9 +66,7 @@ public record Availability(List<Spell> spells) {
     }
   }
 
-  /**
-   * The number of operations that were attempted, and the number of those that succeeded.
-   */
+  /** The number of operations that were attempted, and the number of those that succeeded. */
   public record Tries(int tried, int ok) {
     /** Returns the sum of these counts and the given ones. */
     public Tries plus(Tries other) {
@@ -81,9 +79,7 @@ public record Availability(List<Spell> spells) {
     }
   }
 
-  /**
-   * The outcome of the operations between the injection of a fault and the end of the history.
-   */
+  /** The outcome of the operations between the injection of a fault and the end of the history. */
   public enum Sequel {
     /** No operation was invoked. */
     SILENCE,

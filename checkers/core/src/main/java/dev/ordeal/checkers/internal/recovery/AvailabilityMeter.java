@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.internal.recovery;
 
-import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.checkers.internal.timeline.FaultWindows;
 import dev.ordeal.history.History;

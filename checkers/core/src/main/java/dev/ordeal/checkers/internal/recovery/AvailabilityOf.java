@@ -5,9 +5,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import java.util.Map;
 
-/**
- * Computes from a history how available a system was while faults were active.
- */
+/** Computes from a history how available a system was while faults were active. */
 public final class AvailabilityOf {
   private AvailabilityOf() {}
 

@@ -167,7 +167,8 @@ public final class RecoveryMeter {
         throughput.window(),
         outages.longest(),
         faults,
-        kinds, Map.of());
+        kinds,
+        Map.of());
   }
 
   private OfKind ofKind(String kind, List<Healed> all) {

@@ -7,9 +7,7 @@ import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
 import java.util.Map;
 
-/**
- * Measures from a history how a system behaved during its faults, and how it recovered.
- */
+/** Measures from a history how a system behaved during its faults, and how it recovered. */
 public final class RecoveryOf {
   private RecoveryOf() {}
 

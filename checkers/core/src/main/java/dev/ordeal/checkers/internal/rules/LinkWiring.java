@@ -196,7 +196,7 @@ record LinkWiring(
         .or(() -> Optional.of("the nodes").filter(any -> isBlind))
         .map(
             ("the sockets of %s could not be read. That needs the same user, lsof on macOS,"
- + " and a container"
+                    + " and a container"
                     + " on a remote engine needs cat")
                 ::formatted)
         .map(why -> undecidedCut(subject).map(cut -> cut + "; " + why).orElse(why));

@@ -1,16 +1,16 @@
 package dev.ordeal.checkers.internal.rules;
 
-import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
-import dev.ordeal.checkers.internal.recovery.Availability.Spell;
 import dev.ordeal.checkers.Evidence.Span;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.events.Observers;
+import dev.ordeal.checkers.internal.recovery.Availability.Sequel;
+import dev.ordeal.checkers.internal.recovery.Availability.Spell;
 import dev.ordeal.checkers.internal.recovery.AvailabilityMeter;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

@@ -9,9 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/**
- * The signatures of a vocabulary's functions, for the import of a history.
- */
+/** The signatures of a vocabulary's functions, for the import of a history. */
 public final class VocabularySignatures implements Signatures {
   private final Vocabulary vocabulary;
   private final Map<String, Optional<Signature>> known = new ConcurrentHashMap<>();

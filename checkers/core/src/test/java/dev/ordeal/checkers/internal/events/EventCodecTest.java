@@ -3,7 +3,6 @@ package dev.ordeal.checkers.internal.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Verdict;
 import dev.ordeal.checkers.internal.events.RunEvent.Agenda;
@@ -17,6 +16,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.PointListing;
 import dev.ordeal.checkers.internal.events.RunEvent.Recovered;
 import dev.ordeal.checkers.internal.events.RunEvent.Released;
 import dev.ordeal.checkers.internal.events.RunEvent.Request;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.internal.timeline.FinalWindow;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

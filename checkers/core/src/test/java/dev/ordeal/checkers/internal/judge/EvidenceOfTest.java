@@ -53,7 +53,8 @@ class EvidenceOfTest {
     var quiet = "1s p0 invoke read\n2s p0 ok read 1\n";
     assertThat(of(quiet).gaps()).containsExactly("The fault cut was planned but never applied.");
     var failed = "3s nemesis invoke cut\n4s nemesis info cut failed \"no such node\"";
-    assertThat(of(quiet + failed).faults()).isEqualTo(Map.of("cut", new FaultTally(0, 0, 0, 0, List.of())));
+    assertThat(of(quiet + failed).faults())
+        .isEqualTo(Map.of("cut", new FaultTally(0, 0, 0, 0, List.of())));
   }
 
   @Test

@@ -3,11 +3,11 @@ package dev.ordeal.checkers.internal.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Expectations;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Phase;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.history.History;
 import java.time.Duration;
 import java.util.List;

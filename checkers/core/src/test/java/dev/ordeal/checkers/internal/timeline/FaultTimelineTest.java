@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
 import dev.ordeal.checkers.EndPhase;
 import dev.ordeal.checkers.internal.judge.EvidenceOf;
+import dev.ordeal.checkers.internal.recovery.AvailabilityOf;
 import dev.ordeal.history.History;
 import dev.ordeal.history.JsonLines.Limits;
 import dev.ordeal.history.formats.HistoryFormat;

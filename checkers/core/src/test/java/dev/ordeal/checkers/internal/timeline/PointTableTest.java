@@ -3,10 +3,10 @@ package dev.ordeal.checkers.internal.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checkers.Evidence;
-import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.Obligation;
 import dev.ordeal.checkers.internal.events.RunEvent.FoundPoint;
+import dev.ordeal.checkers.internal.judge.EvidenceOf;
 import dev.ordeal.checkers.internal.timeline.PointTable.Row;
 import dev.ordeal.history.History;
 import java.util.List;

@@ -28,9 +28,7 @@ public record Mapping(
     Map<String, Optional<Boolean>> results,
     Signatures signatures,
     Set<Trait> traits) {
-  /**
-   * A property of the check that matters to the import.
-   */
+  /** A property of the check that matters to the import. */
   public enum Trait {
     /** The session of a client continues after an indeterminate operation. */
     SESSIONS,
@@ -64,15 +62,11 @@ public record Mapping(
       UnaryOperator<String> typing,
       Map<Integer, Integer> callers) {}
 
-  /**
-   * The main parts of the {@link Details}.
-   */
+  /** The main parts of the {@link Details}. */
   public record Result(
       History history, List<String> notes, List<String> preview, List<Assumption> assumptions) {}
 
-  /**
-   * Opens a file by its name.
-   */
+  /** Opens a file by its name. */
   public interface Opener {
     InputStream open(String name) throws IOException;
   }

@@ -12,9 +12,7 @@ public interface Signatures {
   /** The signatures of no particular model: each function has the role of its own name. */
   Signatures NONE = f -> Optional.empty();
 
-  /**
-   * What a function does with its argument and its result.
-   */
+  /** What a function does with its argument and its result. */
   enum Role {
     /** Takes no argument besides a key, and returns data. */
     READ,

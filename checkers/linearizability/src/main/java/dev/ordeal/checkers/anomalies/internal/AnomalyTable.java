@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Looks up the anomalies that the built-in checkers report, by their names and aliases.
- */
+/** Looks up the anomalies that the built-in checkers report, by their names and aliases. */
 public final class AnomalyTable {
 
   private static final Map<String, AnomalyKind> BY_NAME = read();

@@ -1,11 +1,11 @@
 package dev.ordeal.checkers.anomalies.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Illegal;
 import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.Structure;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.checkers.models.RegisterStore;
 import dev.ordeal.history.History;

@@ -1,10 +1,10 @@
 package dev.ordeal.checkers.anomalies.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.anomalies.internal.ValueFlow.Item;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

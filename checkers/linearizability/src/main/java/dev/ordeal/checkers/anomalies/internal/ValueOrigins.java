@@ -1,10 +1,10 @@
 package dev.ordeal.checkers.anomalies.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.anomalies.internal.ValueFlow.Item;
 import dev.ordeal.checkers.internal.Frequencies;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.models.KeyValueStore;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;

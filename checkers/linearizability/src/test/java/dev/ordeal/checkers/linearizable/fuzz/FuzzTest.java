@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * verdict, with a correct linearization or witness.
  */
 @Tag("ci")
-@Tag("property")
 class FuzzTest {
   private static final int HISTORIES = PropertyTests.cases(200);
 
@@ -40,7 +39,7 @@ class FuzzTest {
 
   @ParameterizedTest
   @MethodSource("all")
-  @Tag("long")
+  @Tag("benchmark")
   <S> void deciders_agree_with_each_other_on_histories_too_large_for_brute_force(
       Subject<S> subject) {
     agreed(subject, Source.MIDDLING, Math.max(2, HISTORIES / 2_000));

@@ -2,8 +2,8 @@ package dev.ordeal.checkers.actions.internal;
 
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.History;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.actions.internal;
 
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.Notation;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDateTime;

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.services.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.Findings;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.FinalReads;
 import dev.ordeal.checkers.internal.finalstate.FinalReads.Deciding;
 import dev.ordeal.checkers.internal.finalstate.Shortfall;

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.transactions.internal;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import java.util.LinkedHashMap;

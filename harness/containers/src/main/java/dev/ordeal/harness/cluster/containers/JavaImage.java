@@ -93,7 +93,8 @@ public record JavaImage(
    */
   public static JavaImage of(List<Path> classPath) {
     var defaults = JavaImageBuilder.of(classPath);
-    return new JavaImage(classPath, defaults.modules(), defaults.base(), defaults.options(), Optional.empty());
+    return new JavaImage(
+        classPath, defaults.modules(), defaults.base(), defaults.options(), Optional.empty());
   }
 
   /**

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 class ContainerBackendIT {
   private static final String DIRECT = "ordeal.containers.direct";
 
@@ -170,6 +169,10 @@ class ContainerBackendIT {
         place.name(),
         new dev.ordeal.harness.cluster.HostPort("127.0.0.1", 7002),
         place.peers(),
-        place.data(), new TreeMap<>(), List.of(), List.of(), Optional.empty());
+        place.data(),
+        new TreeMap<>(),
+        List.of(),
+        List.of(),
+        Optional.empty());
   }
 }

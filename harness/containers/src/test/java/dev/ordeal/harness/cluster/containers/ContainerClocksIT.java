@@ -22,7 +22,6 @@ import org.testcontainers.utility.MountableFile;
 /** Runs the clock conformance tests on the container backend. */
 @NeedsEngine
 @NeedsFaketime
-@Tag("engine")
 @Tag("long")
 class ContainerClocksIT extends ClockConformance {
   private static final ReusedCluster STANDING =

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NeedsEngine
-@Tag("engine")
 @Tag("long")
 class ContainerConformanceIT extends ContainersConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3));

@@ -31,7 +31,6 @@ import org.testcontainers.utility.TestcontainersConfiguration;
 /** Tests the images, user-defined containers and files from which container nodes are created. */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 class ContainerImagesIT {
   @TempDir private Path folder;
   private Site site;
@@ -43,7 +42,6 @@ class ContainerImagesIT {
   }
 
   @Test
-  @Tag("long")
   void an_image_of_the_original_proxy_server_serves_as_well() throws Exception {
     var image = "ordeal/test-of-toxiproxy:1";
     makeToxiproxyImage(image);
@@ -92,7 +90,6 @@ class ContainerImagesIT {
 
   /** A mirror prefix leads to a stand-in, so that the real base image is never replaced. */
   @Test
-  @Tag("long")
   void on_other_platforms_an_image_is_built_on_a_jre_image() throws Exception {
     var engine = Engine.find();
     var mirror = "localhost/ordeal-test/";

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Tag;
 
 @NeedsEngine
 @Tag("long")
-@Tag("engine")
 class ContainerPortsIT extends PortsConformance {
 
   @Override

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
  */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 class IndirectConformanceIT extends ContainersConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3).indirect());
 

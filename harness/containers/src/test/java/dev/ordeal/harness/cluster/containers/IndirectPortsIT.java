@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Tag;
 /** Runs the tests of {@link ContainerPortsIT} in indirect mode. */
 @NeedsEngine
 @Tag("long")
-@Tag("engine")
 class IndirectPortsIT extends ContainerPortsIT {
 
   @Override

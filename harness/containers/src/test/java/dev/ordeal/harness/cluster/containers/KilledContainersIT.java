@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Tag;
  */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class KilledContainersIT extends KilledTrials {
   @Override
   protected void assertNothingIsLeftAfter(String signal) throws Exception {

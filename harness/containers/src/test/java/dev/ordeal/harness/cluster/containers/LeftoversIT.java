@@ -31,7 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @NeedsEngine
 @ExtendWith(Alone.class)
-@Tag("engine")
 class LeftoversIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -84,7 +83,6 @@ class LeftoversIT {
 
   /** {@link KilledContainersIT} covers this for a whole trial in CI. */
   @Test
-  @Tag("long")
   void the_reaper_of_a_killed_process_removes_its_containers_and_its_network() {
     assertThat(containers()).hasSize(3);
     assertThat(networks()).hasSize(1);
@@ -95,7 +93,6 @@ class LeftoversIT {
   }
 
   @Test
-  @Tag("long")
   void a_process_that_is_interrupted_leaves_no_container_and_no_network() throws Exception {
     assertThat(containers()).hasSize(3);
     OwnerJvm.interrupt(owner);
@@ -104,7 +101,6 @@ class LeftoversIT {
   }
 
   @Test
-  @Tag("long")
   void a_sweep_leaves_alone_what_a_running_process_owns() {
     ContainerCleanup.sweep(List.of(engine));
     assertThat(containers()).hasSize(3);

@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 /** Runs the packet filter conformance tests on the container backend. */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 class PacketNetworkIT extends PacketConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3).packets());
 

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     matches = ".+",
     disabledReason = "no swarm: start one by .ci/swarm.sh up, and say -Dordeal.swarm=ordeal-swarm")
 @Tag("ci")
-@Tag("containers")
-@Tag("swarm")
 @interface RequiresSwarm {
   /** The system property that names the Docker context. */
   String CONTEXT = "ordeal.swarm";

@@ -37,7 +37,6 @@ import org.testcontainers.containers.GenericContainer;
 /** Tests fault injection into a container that the user's project starts itself. */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class RunningContainersIT {
 
   /** The engine chooses the port, or the project names one, which the restart then needs. */
@@ -125,7 +124,16 @@ class RunningContainersIT {
 
   /** Returns a container whose port is published on loopback; at any port, if none is given. */
   private static GenericContainer<?> container(String hostPort) {
-    var place = new NodePlace("n1", new HostPort("0.0.0.0", 7000), new TreeMap<>(), "/data", new TreeMap<>(), List.of(), List.of(), Optional.empty());
+    var place =
+        new NodePlace(
+            "n1",
+            new HostPort("0.0.0.0", 7000),
+            new TreeMap<>(),
+            "/data",
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            Optional.empty());
     var binding = PortBinding.parse("127.0.0.1:" + hostPort + ":7000");
     return Images.container(TestNodes.IMAGE.build())
         .withExposedPorts(7000)

@@ -33,7 +33,6 @@ import org.testcontainers.containers.GenericContainer;
 /** Tests the sidecars of {@code packets()} with unusual nodes, images and failures. */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 class SidecarIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

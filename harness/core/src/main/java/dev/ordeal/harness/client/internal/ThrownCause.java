@@ -25,9 +25,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/**
- * Derives the cause of a failed or indeterminate operation from the class of its exception.
- */
+/** Derives the cause of a failed or indeterminate operation from the class of its exception. */
 public final class ThrownCause {
   private static final List<Class<?>> NOT_SENT =
       List.of(

@@ -8,9 +8,7 @@ import java.net.URL;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
-/**
- * Formats an exception as the error text of an operation in the history.
- */
+/** Formats an exception as the error text of an operation in the history. */
 public final class ThrownText {
 
   private static final String CALLED_BY_HANDLERS = "dev\\.ordeal\\.(history|harness\\.client)\\..*";

@@ -35,7 +35,9 @@ public record HelperJvm(Class<?> mainClass, String classPath, List<String> flags
     return with(List.of(), mainClass, flags);
   }
 
-  /** Returns a JVM like that of {@link #alone} that also has the jars or folders of some classes. */
+  /**
+   * Returns a JVM like that of {@link #alone} that also has the jars or folders of some classes.
+   */
   public static HelperJvm with(List<Class<?>> used, Class<?> mainClass, String... flags) {
     var homes =
         Stream.concat(Stream.of(mainClass, HelperJvm.class), used.stream())

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.interpreter;
 
-
 /**
  * Thrown when a client or a connector violates its contract, for example by returning null. Unlike
  * other exceptions from a client, it aborts the trial instead of being recorded as an outcome.

@@ -10,12 +10,9 @@ import dev.ordeal.harness.generator.Generator.Emit;
 import dev.ordeal.harness.generator.Generator.Pending;
 import dev.ordeal.harness.generator.Generators;
 import dev.ordeal.harness.generator.Load;
-import dev.ordeal.harness.generator.internal.Overtime;
 import dev.ordeal.harness.generator.ProcessSet;
 import dev.ordeal.history.FailureCause;
-import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -127,7 +124,8 @@ public final class Interpreter implements AutoCloseable {
   private Context context(long now, ProcessSet unoccupied, long seed) {
     boolean busy =
         setup.nemesis().isPresent() && (!unoccupied.contains(Op.NEMESIS) || !concurrent.isEmpty());
-    return new Context(now, processes, unoccupied, seed, busy ? now : disturbed, finalPhase, Load.UNCHANGED);
+    return new Context(
+        now, processes, unoccupied, seed, busy ? now : disturbed, finalPhase, Load.UNCHANGED);
   }
 
   /**

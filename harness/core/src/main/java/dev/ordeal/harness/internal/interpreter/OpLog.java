@@ -2,9 +2,7 @@ package dev.ordeal.harness.internal.interpreter;
 
 import dev.ordeal.history.Op;
 
-/**
- * Receives the events that an interpreter records. Called on the interpreter's thread.
- */
+/** Receives the events that an interpreter records. Called on the interpreter's thread. */
 @FunctionalInterface
 public interface OpLog {
 

@@ -1,6 +1,5 @@
 package dev.ordeal.harness.internal.interpreter;
 
-
 /**
  * A snapshot of the operation counts of an interpreter.
  *

@@ -83,9 +83,7 @@ public record Setup(
     return new Setup(connector, nodes, concurrency, seed, journal, nemesis, time);
   }
 
-  /**
-   * Executes the operations of the nemesis.
-   */
+  /** Executes the operations of the nemesis. */
   @FunctionalInterface
   public interface NemesisCall {
 

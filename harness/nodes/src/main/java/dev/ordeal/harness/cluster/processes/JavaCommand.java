@@ -147,10 +147,11 @@ public record JavaCommand(
     return apply(place, any -> Map.of());
   }
 
-  /** Returns the command line of a node whose environment the archive's training run needs too. 
- *
- * @hidden
- */
+  /**
+   * Returns the command line of a node whose environment the archive's training run needs too.
+   *
+   * @hidden
+   */
   public List<String> apply(
       NodePlace place, Function<? super NodePlace, ? extends Map<String, String>> environment) {
     var example = new ClassArchiveTraining.Example(place, environment);

@@ -104,7 +104,9 @@ public final class SshHosts {
     return new SshHosts(settings.withInstall(script));
   }
 
-/** @hidden */
+  /**
+   * @hidden
+   */
   public HostSettings settings() {
     return settings;
   }

@@ -1,8 +1,8 @@
 package dev.ordeal.harness.internal.hosts;
 
 import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.cluster.Processes.Ending;
+import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.Death;
 import dev.ordeal.harness.internal.nodes.NodeLog;

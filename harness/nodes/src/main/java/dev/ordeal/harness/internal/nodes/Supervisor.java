@@ -2,9 +2,9 @@ package dev.ordeal.harness.internal.nodes;
 
 import dev.ordeal.checkers.internal.events.FailedStart;
 import dev.ordeal.checkers.internal.events.NodeCrash;
-import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.NodeStart.Mode;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lists this machine's TCP sockets through sock_diag(7), except those in TIME_WAIT. That takes a

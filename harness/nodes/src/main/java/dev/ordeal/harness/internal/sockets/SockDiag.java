@@ -3,7 +3,6 @@ package dev.ordeal.harness.internal.sockets;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.sockets.kernel.Kernel;
 import dev.ordeal.harness.internal.sockets.kernel.Reply;
-import dev.ordeal.results.internal.environment.Daemons;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,8 +10,6 @@ import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.SocketChannel;
-import java.time.Duration;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * Receives the kernel's report on each TCP and UDP socket that is closed in this JVM's network

@@ -2,7 +2,6 @@ package dev.ordeal.harness.internal.sockets;
 
 import dev.ordeal.harness.internal.sockets.kernel.Kernel;
 import dev.ordeal.harness.internal.sockets.kernel.Reply;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

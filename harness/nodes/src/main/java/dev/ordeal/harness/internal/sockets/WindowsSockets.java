@@ -5,13 +5,10 @@ import dev.ordeal.harness.internal.sockets.kernel.WindowsTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToIntBiFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Lists the sockets of Windows. The key of a socket is its process. */
 final class WindowsSockets {
@@ -30,14 +27,12 @@ final class WindowsSockets {
   private static final Layout MIB_UDPROW_OWNER_PID = new Layout(12, 4, 0, NONE, 4, NONE);
   private static final Layout MIB_UDP6ROW_OWNER_PID = new Layout(28, 16, 0, NONE, 20, NONE);
 
-
   /**
    * The sizes and offsets in a row, whose last field is a process id.
    *
    * @param port the offset of a port from its address
    */
-  private record Layout(
-      int bytes, int hostBytes, int local, int remote, int port, int state) {}
+  private record Layout(int bytes, int hostBytes, int local, int remote, int port, int state) {}
 
   private WindowsSockets() {}
 

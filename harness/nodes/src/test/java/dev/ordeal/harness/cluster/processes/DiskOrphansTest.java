@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @ExtendWith(Alone.class)
 @Tag("ci")
-@Tag("fuse")
 class DiskOrphansTest {
   @TempDir private Path folder;
 

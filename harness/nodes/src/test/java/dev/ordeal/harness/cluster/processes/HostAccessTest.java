@@ -32,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which machines can connect to nodes on hosts. H1 has iptables, and the others have nft. */
 @Tag("ci")
-@Tag("hosts")
 @Execution(CONCURRENT)
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 class HostAccessTest {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a run leaves nothing on its hosts, however it ends. */
 @Tag("ci")
-@Tag("hosts")
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 class HostCleanupTest {
   private static final List<String> HOSTS = List.of(TestHosts.H1, TestHosts.H2, TestHosts.H3);

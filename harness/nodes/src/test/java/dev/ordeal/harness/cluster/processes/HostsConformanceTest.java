@@ -17,7 +17,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Runs the conformance tests of nodes and packet filters on three SSH hosts without a JVM. */
 @Tag("ci")
-@Tag("hosts")
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 class HostsConformanceTest {
   private static final ReusedCluster STANDING = new ReusedCluster(onHosts(3));

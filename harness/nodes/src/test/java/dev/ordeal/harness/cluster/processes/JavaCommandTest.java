@@ -172,6 +172,14 @@ class JavaCommandTest {
   }
 
   private static NodePlace place() {
-    return new NodePlace("n1", new HostPort("127.0.0.1", 1), new TreeMap<>(), "data", new TreeMap<>(), List.of(), List.of(), Optional.empty());
+    return new NodePlace(
+        "n1",
+        new HostPort("127.0.0.1", 1),
+        new TreeMap<>(),
+        "data",
+        new TreeMap<>(),
+        List.of(),
+        List.of(),
+        Optional.empty());
   }
 }

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Timeout;
 /** Runs the disk conformance tests on the process backend. */
 @Timeout(180)
 @Tag("ci")
-@Tag("fuse")
 class ProcessDisksTest extends DisksConformance {
 
   @BeforeAll

@@ -29,7 +29,12 @@ class SharedMemoryTest {
     @SuppressWarnings("restricted")
     public static void main(String[] arguments) throws Throwable {
       var linker = Linker.nativeLinker();
-      var signature = FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT);
+      var signature =
+          FunctionDescriptor.of(
+              ValueLayout.JAVA_INT,
+              ValueLayout.JAVA_INT,
+              ValueLayout.JAVA_LONG,
+              ValueLayout.JAVA_INT);
       var shmget = linker.downcallHandle(linker.defaultLookup().findOrThrow("shmget"), signature);
       int id = (int) shmget.invokeExact(0, 4096L, 0600);
       Files.write(Path.of(arguments[1]), List.of("" + id), StandardOpenOption.APPEND);

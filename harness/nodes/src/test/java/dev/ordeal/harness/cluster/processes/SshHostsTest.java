@@ -61,7 +61,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what is particular to nodes on hosts, against real SSH servers. */
 @Tag("ci")
-@Tag("hosts")
 @Execution(CONCURRENT)
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 class SshHostsTest {

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(300)
 @Tag("ci")
-@Tag("fuse")
 class DurabilityTest {
   private static final int SEEDS = Integer.getInteger("ordeal.disks.seeds", 15);
   private static final int STEPS = 120;

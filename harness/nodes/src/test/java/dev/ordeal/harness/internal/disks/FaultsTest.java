@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(60)
 @Tag("ci")
-@Tag("fuse")
 class FaultsTest {
   private static final StandardOpenOption[] OVERWRITE = {
     StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE

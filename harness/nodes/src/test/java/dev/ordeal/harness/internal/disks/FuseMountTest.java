@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests that the FUSE mount behaves like an ordinary file system while no fault is active. */
 @Timeout(60)
 @Tag("ci")
-@Tag("fuse")
 class FuseMountTest {
   @TempDir private Path folder;
   private FuseMount mount;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.HostPort;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
-import dev.ordeal.toxiproxy.internal.http.HttpServer;
 import dev.ordeal.toxiproxy.internal.access.Secret;
+import dev.ordeal.toxiproxy.internal.http.HttpServer;
 import eu.rekawek.toxiproxy.model.ToxicDirection;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -36,7 +36,8 @@ class JointChangeTest {
     server = ToxiproxyServer.builder().start();
     var layout = new LoopbackLayout(to -> new HostPort("127.0.0.1", 9));
     mesh =
-        LinkMesh.open(new ControlAddress(new HostPort("127.0.0.1", server.port()), ""), NODES, layout);
+        LinkMesh.open(
+            new ControlAddress(new HostPort("127.0.0.1", server.port()), ""), NODES, layout);
   }
 
   @AfterEach

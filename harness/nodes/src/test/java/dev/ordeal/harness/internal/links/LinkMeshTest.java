@@ -9,7 +9,6 @@ import dev.ordeal.harness.cluster.Network;
 import dev.ordeal.harness.cluster.Network.Cut;
 import dev.ordeal.harness.cluster.SetupFailure;
 import dev.ordeal.harness.internal.links.EchoPeer.Dialogue;
-import dev.ordeal.testing.Resets;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
 import eu.rekawek.toxiproxy.Proxy;
 import eu.rekawek.toxiproxy.ToxiproxyClient;
@@ -48,7 +47,6 @@ class LinkMeshTest {
 
   /** Ordeal's server resets a connection that it ends; the original Toxiproxy closes it. */
   private void assertEnded(EchoPeer.Dialogue connection) throws IOException {
-    Resets.assumeReported();
     if (jointly()) {
       assertThatThrownBy(connection::next).isInstanceOf(SocketException.class);
     } else {
@@ -76,7 +74,8 @@ class LinkMeshTest {
 
   @Test
   void faults_of_connections_need_the_proxy_server_of_ordeal() {
-    var objection = mesh.objection(link("n1", "n2").links(), new Network.Disturbance.Silencing(false));
+    var objection =
+        mesh.objection(link("n1", "n2").links(), new Network.Disturbance.Silencing(false));
     if (jointly()) {
       assertThat(objection).isEmpty();
     } else {

@@ -14,7 +14,6 @@ import dev.ordeal.harness.cluster.Probes;
 import dev.ordeal.harness.cluster.Probes.Answer;
 import dev.ordeal.harness.cluster.Probes.Reply;
 import dev.ordeal.harness.cluster.Question;
-import dev.ordeal.testing.Resets;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -314,7 +313,6 @@ class TcpProbesTest {
 
   @Test
   void an_empty_probe_detects_refusing_and_resetting_links() {
-    Resets.assumeReported();
     assertThat(overLink(Question.none(), 1).answer()).isEqualTo(Answer.ANSWERED);
     mesh.impose(Set.of(LINK), new Disturbance.Resetting());
     assertThat(overLink(Question.none(), 1).answer()).isEqualTo(Answer.RESET);

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.condition.OS;
 /** Overflows the buffers for reports on closed sockets, which would disturb any parallel test. */
 @Tag("long")
 @EnabledOnOs(OS.LINUX)
-@Tag("alone")
 class LostReportsTrial {
   /** More reports than the reader's 32 MiB hold, at about 100 bytes each. */
   private static final int SOCKETS = 500_000;

@@ -123,10 +123,8 @@ class TimeWaitTableTest {
   void udp_sockets_are_listed() throws IOException {
     try (var socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
       var platform = Platform.current();
-      assertThat(new LocalSockets(platform)
-                      .of(List.of(ProcessHandle.current().pid()))
-                      .others()
-                      .udp())
+      assertThat(
+              new LocalSockets(platform).of(List.of(ProcessHandle.current().pid())).others().udp())
           .anyMatch(row -> row.isListening() && row.local().equals(socket.getLocalSocketAddress()));
     }
   }

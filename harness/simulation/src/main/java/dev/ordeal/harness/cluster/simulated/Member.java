@@ -2,9 +2,9 @@ package dev.ordeal.harness.cluster.simulated;
 
 import dev.ordeal.checkers.internal.events.NodeCrash;
 import dev.ordeal.harness.client.Rpc;
-import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.cluster.Logs;
 import dev.ordeal.harness.cluster.Node;
+import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;

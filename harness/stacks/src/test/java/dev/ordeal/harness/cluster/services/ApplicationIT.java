@@ -25,7 +25,6 @@ import org.xerial.snappy.Snappy;
 
 /** Runs an application in each of the forms in which it may be built. */
 @Tag("long")
-@Tag("engine")
 class ApplicationIT {
   private static final List<Path> LIBRARIES =
       Stream.of(Zstd.class, Snappy.class, LZ4Factory.class).map(JavaImageBuilder::source).toList();

@@ -19,7 +19,6 @@ import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Tests that connections past the links are found for containers, also after they have closed. */
 @NeedsEngine
-@Tag("engine")
 @Tag("long")
 class BypassIT {
   @TempDir private Path folder;

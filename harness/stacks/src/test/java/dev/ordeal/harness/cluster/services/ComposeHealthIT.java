@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class ComposeHealthIT {
   private static final String CHECK = "HEALTHCHECK --interval=1s --retries=60 CMD ";
   private static final String OF_IMAGE =

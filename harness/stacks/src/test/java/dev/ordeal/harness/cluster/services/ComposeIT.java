@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Needs Docker Compose, which reads the files. */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class ComposeIT {
   @TempDir private Path folder;
 

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the keys of a Compose file on the running containers of one cluster. */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ComposeKeysIT {
   private static final String FILE =

@@ -26,7 +26,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that PostgreSQL leaves no process and no System V segment, however it ends. */
-@Tag("servers")
 @Tag("long")
 @Timeout(600)
 class PostgresLeftoversIT {

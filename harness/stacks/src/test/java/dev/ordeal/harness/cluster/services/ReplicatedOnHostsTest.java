@@ -22,7 +22,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the replicated built-in servers are closed to other machines. */
-@Tag("hosts")
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 class ReplicatedOnHostsTest {
   private static final List<String> HOSTS = List.of(H1, H2, H3);

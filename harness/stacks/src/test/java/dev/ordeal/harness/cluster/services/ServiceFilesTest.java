@@ -48,7 +48,6 @@ class ServiceFilesTest {
 
   @Test
   @Tag("ci")
-  @Tag("fuse")
   void given_files_survive_a_power_loss(@TempDir Path folder) throws IOException {
     Fuse.required();
     var app = Callers.process("app").withDisks().initialFile("db/rows", "seed").file("conf", "one");

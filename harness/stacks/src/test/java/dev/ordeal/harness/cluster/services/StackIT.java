@@ -23,13 +23,11 @@ import org.testcontainers.containers.wait.strategy.Wait;
 
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class StackIT {
   @TempDir private Path folder;
 
   @Test
   @Tag("long")
-  @Tag("fuse")
   void a_container_keeps_its_changes_to_given_files() throws IOException {
     Fuse.required();
     var app = Callers.container("app", 8080);

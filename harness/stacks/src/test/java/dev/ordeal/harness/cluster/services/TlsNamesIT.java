@@ -85,7 +85,6 @@ class TlsNamesIT {
   @Test
   @NeedsEngine
   @Tag("ci")
-  @Tag("engine")
   void a_container_verifies_each_name_of_a_compose_file() throws IOException {
     String text =
         """

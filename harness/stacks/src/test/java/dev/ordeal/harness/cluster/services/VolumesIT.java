@@ -31,7 +31,6 @@ import org.testcontainers.containers.wait.strategy.Wait;
 /** Tests that the data in the volumes of an image meets disk faults, and survives a deployment. */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class VolumesIT {
   @TempDir private Path folder;
 
@@ -74,7 +73,6 @@ class VolumesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"/data/db", "/var/lib/db"})
-  @Tag("fuse")
   void a_volume_loses_its_unsynced_writes(String volume) throws IOException {
     Fuse.required();
     var app = server(volume).withDisks().file(volume + "/conf", "given").initialFile("first", "1");
@@ -100,7 +98,6 @@ class VolumesIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  @Tag("fuse")
   void a_deployment_keeps_the_volumes(boolean hasDisks) throws IOException {
     var program = server("/var/lib/db");
     var app =
@@ -142,7 +139,6 @@ class VolumesIT {
   }
 
   @Test
-  @Tag("fuse")
   void postgresql_syncs_on_disks_unless_the_user_turns_that_off() throws IOException {
     Fuse.required();
     String image =

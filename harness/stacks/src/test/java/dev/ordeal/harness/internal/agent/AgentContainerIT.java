@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the agent in a container. */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class AgentContainerIT {
 
   @Test

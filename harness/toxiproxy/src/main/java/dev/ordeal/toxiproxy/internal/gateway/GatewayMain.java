@@ -1,8 +1,8 @@
 package dev.ordeal.toxiproxy.internal.gateway;
 
 import dev.ordeal.toxiproxy.ToxiproxyServer;
-import dev.ordeal.toxiproxy.internal.http.HttpServer;
 import dev.ordeal.toxiproxy.internal.certificates.TlsIdentity;
+import dev.ordeal.toxiproxy.internal.http.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -2,12 +2,12 @@ package dev.ordeal.toxiproxy.internal.http;
 
 import com.google.gson.JsonObject;
 import dev.ordeal.toxiproxy.internal.model.ProxySpec;
+import dev.ordeal.toxiproxy.internal.proxy.Proxies;
+import dev.ordeal.toxiproxy.internal.toxic.Toxic;
 import dev.ordeal.toxiproxy.model.ProxyView;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.model.ToxicSpec;
 import dev.ordeal.toxiproxy.proxy.ListenAddress;
-import dev.ordeal.toxiproxy.internal.proxy.Proxies;
-import dev.ordeal.toxiproxy.internal.toxic.Toxic;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;

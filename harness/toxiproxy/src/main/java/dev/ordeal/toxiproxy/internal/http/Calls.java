@@ -6,9 +6,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/**
- * Runs each API call as one task on the event loop, and waits for its result.
- */
+/** Runs each API call as one task on the event loop, and waits for its result. */
 public final class Calls {
   private static final Duration TIMEOUT = Duration.ofSeconds(25);
 

@@ -2,9 +2,9 @@ package dev.ordeal.toxiproxy.internal.http;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
+import dev.ordeal.toxiproxy.internal.proxy.Proxies;
 import dev.ordeal.toxiproxy.model.Fields;
 import dev.ordeal.toxiproxy.model.Refusal;
-import dev.ordeal.toxiproxy.internal.proxy.Proxies;
 import dev.ordeal.toxiproxy.proxy.internal.requests.CallTable;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import java.util.List;

@@ -2,9 +2,7 @@ package dev.ordeal.toxiproxy.internal.loop;
 
 import java.util.function.Consumer;
 
-/**
- * A task scheduled on an {@link EventLoop}. Use it only on the loop's thread.
- */
+/** A task scheduled on an {@link EventLoop}. Use it only on the loop's thread. */
 public final class Timer implements Comparable<Timer> {
   private final long due;
   private final Runnable task;

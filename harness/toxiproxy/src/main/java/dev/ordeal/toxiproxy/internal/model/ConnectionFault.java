@@ -11,9 +11,7 @@ import java.util.Locale;
  * @param status the HTTP status, for the two HTTP kinds
  */
 public record ConnectionFault(Kind kind, double probability, int status) {
-  /**
-   * What the fault does.
-   */
+  /** What the fault does. */
   public enum Kind {
     /** Discards a response, and resets its connection or its HTTP/2 stream. */
     LOSE_AND_RESET,

@@ -21,5 +21,4 @@ public record LastUse(
     Optional<Instant> downstream,
     List<Instant> unanswered,
     long requests,
-    long undetectable) {
-}
+    long undetectable) {}

@@ -2,10 +2,7 @@ package dev.ordeal.toxiproxy.internal.model;
 
 import dev.ordeal.toxiproxy.model.Refusal;
 
-
-/**
- * Validates the names of proxies and toxics, which must be usable as a URL path segment.
- */
+/** Validates the names of proxies and toxics, which must be usable as a URL path segment. */
 public final class Names {
   private Names() {}
 

@@ -1,6 +1,5 @@
 package dev.ordeal.toxiproxy.internal.model;
 
-
 /**
  * A reason why HTTP faults could not affect some connections of a proxy.
  *
@@ -8,9 +7,7 @@ package dev.ordeal.toxiproxy.internal.model;
  * @param hasHttp whether the proxy has seen an HTTP request
  */
 public record Obstacle(Kind kind, String error, boolean hasHttp) {
-  /**
-   * What the proxy has observed. The first kind that applies is reported.
-   */
+  /** What the proxy has observed. The first kind that applies is reported. */
   public enum Kind {
     /** The server has never accepted the proxy's TLS, and has broken off the handshake. */
     SERVER_HANDSHAKE,

@@ -1,6 +1,5 @@
 package dev.ordeal.toxiproxy.internal.model;
 
-
 /**
  * Traffic that a fault of a protocol has left unchanged. The first kind that occurred, in this
  * order, is reported.

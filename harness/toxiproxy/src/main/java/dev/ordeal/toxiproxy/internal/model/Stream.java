@@ -2,10 +2,7 @@ package dev.ordeal.toxiproxy.internal.model;
 
 import dev.ordeal.toxiproxy.model.Refusal;
 
-
-/**
- * One of the two directions of a connection.
- */
+/** One of the two directions of a connection. */
 public enum Stream {
   /** Bytes from the client to the server. */
   UPSTREAM,

@@ -1,9 +1,9 @@
 package dev.ordeal.toxiproxy.internal.proxy;
 
-import dev.ordeal.toxiproxy.model.ConnectFault;
 import dev.ordeal.toxiproxy.internal.model.Names;
-import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.internal.toxic.Toxic;
+import dev.ordeal.toxiproxy.model.ConnectFault;
+import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.proxy.ListenAddress;
 import dev.ordeal.toxiproxy.proxy.ProxyChange;
 import java.util.ArrayDeque;

@@ -2,11 +2,11 @@ package dev.ordeal.toxiproxy.internal.proxy;
 
 import dev.ordeal.toxiproxy.internal.loop.EventLoop;
 import dev.ordeal.toxiproxy.internal.loop.Timer;
-import dev.ordeal.toxiproxy.model.ConnectFault;
 import dev.ordeal.toxiproxy.internal.model.ConnectionFault;
-import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.internal.model.LastUse;
 import dev.ordeal.toxiproxy.internal.model.Stream;
+import dev.ordeal.toxiproxy.model.ConnectFault;
+import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;

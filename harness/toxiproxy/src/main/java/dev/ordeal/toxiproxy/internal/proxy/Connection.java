@@ -3,12 +3,12 @@ package dev.ordeal.toxiproxy.internal.proxy;
 import static dev.ordeal.toxiproxy.internal.model.Obstacle.Kind.SERVER_HANDSHAKE;
 
 import dev.ordeal.toxiproxy.internal.loop.ReadyHandler;
-import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.internal.model.Stream;
-import dev.ordeal.toxiproxy.proxy.internal.tls.ClientHello;
-import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import dev.ordeal.toxiproxy.internal.toxic.End;
 import dev.ordeal.toxiproxy.internal.toxic.Toxic;
+import dev.ordeal.toxiproxy.model.ConnectionView;
+import dev.ordeal.toxiproxy.proxy.internal.tls.ClientHello;
+import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.time.Instant;

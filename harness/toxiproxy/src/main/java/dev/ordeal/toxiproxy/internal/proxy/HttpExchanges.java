@@ -4,11 +4,11 @@ import static dev.ordeal.toxiproxy.proxy.internal.requests.HttpFraming.STATUS_AT
 
 import dev.ordeal.toxiproxy.internal.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.internal.proxy.ConnectionFaults.Active;
+import dev.ordeal.toxiproxy.internal.toxic.End;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import dev.ordeal.toxiproxy.proxy.internal.requests.HttpCalls;
 import dev.ordeal.toxiproxy.proxy.internal.requests.HttpFraming;
 import dev.ordeal.toxiproxy.proxy.internal.requests.HttpFraming.Step;
-import dev.ordeal.toxiproxy.internal.toxic.End;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;

@@ -1,14 +1,15 @@
 package dev.ordeal.toxiproxy.internal.proxy;
 
-import dev.ordeal.toxiproxy.model.ConnectFault;
 import dev.ordeal.toxiproxy.internal.model.ConnectionFault;
-import dev.ordeal.toxiproxy.model.ConnectionView;
-import dev.ordeal.toxiproxy.model.Event;
-import dev.ordeal.toxiproxy.model.FullProxyView;
 import dev.ordeal.toxiproxy.internal.model.LastUse;
 import dev.ordeal.toxiproxy.internal.model.Names;
 import dev.ordeal.toxiproxy.internal.model.Obstacle;
 import dev.ordeal.toxiproxy.internal.model.Passed;
+import dev.ordeal.toxiproxy.internal.toxic.Toxic;
+import dev.ordeal.toxiproxy.model.ConnectFault;
+import dev.ordeal.toxiproxy.model.ConnectionView;
+import dev.ordeal.toxiproxy.model.Event;
+import dev.ordeal.toxiproxy.model.FullProxyView;
 import dev.ordeal.toxiproxy.model.ProxyView;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.model.ToxicSpec;
@@ -18,7 +19,6 @@ import dev.ordeal.toxiproxy.proxy.ProxyChange;
 import dev.ordeal.toxiproxy.proxy.internal.requests.FaultScope;
 import dev.ordeal.toxiproxy.proxy.internal.requests.LinkReport;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
-import dev.ordeal.toxiproxy.internal.toxic.Toxic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

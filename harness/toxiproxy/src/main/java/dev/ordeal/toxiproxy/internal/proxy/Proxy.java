@@ -1,9 +1,9 @@
 package dev.ordeal.toxiproxy.internal.proxy;
 
+import dev.ordeal.toxiproxy.internal.model.LastUse;
 import dev.ordeal.toxiproxy.model.ConnectFault;
 import dev.ordeal.toxiproxy.model.ConnectionView;
 import dev.ordeal.toxiproxy.model.FullProxyView;
-import dev.ordeal.toxiproxy.internal.model.LastUse;
 import dev.ordeal.toxiproxy.model.ProxyView;
 import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.proxy.ListenAddress;

@@ -2,10 +2,10 @@ package dev.ordeal.toxiproxy.internal.proxy;
 
 import dev.ordeal.toxiproxy.internal.model.ConnectionFault.Kind;
 import dev.ordeal.toxiproxy.internal.proxy.ConnectionFaults.Active;
+import dev.ordeal.toxiproxy.internal.toxic.End;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Boundary;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Call;
 import dev.ordeal.toxiproxy.proxy.internal.requests.Conversation;
-import dev.ordeal.toxiproxy.internal.toxic.End;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

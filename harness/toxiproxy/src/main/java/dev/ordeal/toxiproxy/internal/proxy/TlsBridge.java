@@ -1,10 +1,10 @@
 package dev.ordeal.toxiproxy.internal.proxy;
 
 import dev.ordeal.toxiproxy.internal.model.Obstacle;
+import dev.ordeal.toxiproxy.internal.toxic.End;
 import dev.ordeal.toxiproxy.proxy.internal.tls.ClientHello;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsContexts;
 import dev.ordeal.toxiproxy.proxy.internal.tls.TlsEndpoint;
-import dev.ordeal.toxiproxy.internal.toxic.End;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;

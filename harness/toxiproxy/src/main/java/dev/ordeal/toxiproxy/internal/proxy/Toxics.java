@@ -1,9 +1,9 @@
 package dev.ordeal.toxiproxy.internal.proxy;
 
-import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.internal.model.Stream;
-import dev.ordeal.toxiproxy.model.ToxicView;
 import dev.ordeal.toxiproxy.internal.toxic.Toxic;
+import dev.ordeal.toxiproxy.model.Refusal;
+import dev.ordeal.toxiproxy.model.ToxicView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

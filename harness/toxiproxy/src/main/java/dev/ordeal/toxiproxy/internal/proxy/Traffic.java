@@ -14,14 +14,10 @@ import java.util.function.BiConsumer;
  * holds the source ports from which Ordeal's own probes connect.
  */
 public final class Traffic {
-  /**
-   * The labels of a byte counter.
-   */
+  /** The labels of a byte counter. */
   public record Labels(Stream direction, String proxy, String listener, String upstream) {}
 
-  /**
-   * The byte counters for one set of labels.
-   */
+  /** The byte counters for one set of labels. */
   public static final class Totals {
     long received;
     long sent;

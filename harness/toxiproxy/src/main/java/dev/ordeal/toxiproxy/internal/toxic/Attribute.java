@@ -1,6 +1,5 @@
 package dev.ordeal.toxiproxy.internal.toxic;
 
-
 /**
  * One setting of a toxic type.
  *

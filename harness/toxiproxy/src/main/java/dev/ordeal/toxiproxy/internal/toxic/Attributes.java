@@ -5,9 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/**
- * The settings of a toxic: a number for every attribute of its type.
- */
+/** The settings of a toxic: a number for every attribute of its type. */
 public record Attributes(Map<String, Number> values) {
   /** Creates attributes from an order-preserving copy of the map. */
   public Attributes {

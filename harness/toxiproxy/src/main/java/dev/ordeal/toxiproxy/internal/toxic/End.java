@@ -1,9 +1,6 @@
 package dev.ordeal.toxiproxy.internal.toxic;
 
-
-/**
- * How a stream of bytes ends.
- */
+/** How a stream of bytes ends. */
 public enum End {
   /** The sender has closed its output (FIN). */
   FINISHED,

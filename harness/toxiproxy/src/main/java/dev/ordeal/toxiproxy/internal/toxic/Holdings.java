@@ -1,6 +1,5 @@
 package dev.ordeal.toxiproxy.internal.toxic;
 
-
 /**
  * Limits the memory that a proxy uses for buffering, by counting the buffered bytes of one link
  * (one direction of a connection). One link may buffer 32 MiB, and all links of a server together
@@ -14,9 +13,7 @@ public final class Holdings {
 
   private static final long FIRST_CHUNK = 64 << 10;
 
-  /**
-   * The total number of bytes that one Toxiproxy server buffers for all its connections.
-   */
+  /** The total number of bytes that one Toxiproxy server buffers for all its connections. */
   public static final class Total {
     private final long limit;
     private long bytes;

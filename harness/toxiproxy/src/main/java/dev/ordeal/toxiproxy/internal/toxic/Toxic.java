@@ -1,9 +1,9 @@
 package dev.ordeal.toxiproxy.internal.toxic;
 
-import dev.ordeal.toxiproxy.model.Fields;
 import dev.ordeal.toxiproxy.internal.model.Names;
-import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.internal.model.Stream;
+import dev.ordeal.toxiproxy.model.Fields;
+import dev.ordeal.toxiproxy.model.Refusal;
 import dev.ordeal.toxiproxy.model.ToxicSpec;
 import dev.ordeal.toxiproxy.model.ToxicView;
 import java.util.ArrayList;

@@ -18,9 +18,7 @@ import java.util.SplittableRandom;
  */
 public record ToxicType(
     String name, List<Attribute> attributes, int queueChunks, Factory factory, Check check) {
-  /**
-   * Creates the running instance of a toxic for one direction of one connection.
-   */
+  /** Creates the running instance of a toxic for one direction of one connection. */
   @FunctionalInterface
   public interface Factory {
     /**
@@ -32,9 +30,7 @@ public record ToxicType(
     Behaviour start(Attributes attributes, SplittableRandom random, long now);
   }
 
-  /**
-   * Validates the settings of a toxic as a whole.
-   */
+  /** Validates the settings of a toxic as a whole. */
   @FunctionalInterface
   public interface Check {
     /**

@@ -5,8 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.testing.Resets;
-import dev.ordeal.testing.UnixSockets;
 import dev.ordeal.toxiproxy.ToxiproxyServer;
 import dev.ordeal.toxiproxy.internal.access.Secret;
 import dev.ordeal.toxiproxy.internal.certificates.SelfSigned;
@@ -109,7 +107,6 @@ class GatewayTest {
 
   private Socket tunnel(Transport transport) throws IOException {
     if (transport == Transport.UNIX) {
-      UnixSockets.assumeSupported();
       client.close();
       gateway.close();
       var socket = UnixDomainSocketAddress.of(folder.resolve("s"));
@@ -123,7 +120,6 @@ class GatewayTest {
 
   /** Asserts a reset, which can arrive before the connection is reported as established. */
   private void assertTunnelIsReset(int port) {
-    Resets.assumeReported();
     assertThatThrownBy(
             () -> {
               try (var socket = connect(port)) {
@@ -257,7 +253,6 @@ class GatewayTest {
   @ParameterizedTest
   @EnumSource
   void a_reset_arrives_as_a_reset(Transport transport) throws IOException {
-    Resets.assumeReported();
     try (var near = tunnel(transport)) {
       try (var far = server.accept()) {
         far.setSoLinger(true, 0);
@@ -270,7 +265,6 @@ class GatewayTest {
   @ParameterizedTest
   @EnumSource
   void a_reset_by_the_client_reaches_the_server(Transport transport) throws IOException {
-    Resets.assumeReported();
     try (var near = tunnel(transport);
         var far = server.accept()) {
       near.setSoLinger(true, 0);
@@ -341,7 +335,6 @@ class GatewayTest {
 
   @Test
   void closing_the_client_ends_its_connections_and_ports() throws IOException {
-    Resets.assumeReported();
     try (var near = tunnel();
         var far = server.accept()) {
       far.setSoTimeout((int) TIMEOUT.toMillis());

@@ -25,8 +25,7 @@ class SurveyTest {
             count,
             List.of(tables),
             role == Role.OPAQUE ? "mysql" : "",
-            false,
-            List.of()));
+            false));
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.ordeal.results.report.internal.text;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.timeline.TriggersOf;
 import dev.ordeal.checkers.internal.events.EventCodec;
 import dev.ordeal.checkers.internal.events.FailedAssertion;
 import dev.ordeal.checkers.internal.events.RunEvent.AllHealed;
@@ -9,6 +8,7 @@ import dev.ordeal.checkers.internal.events.RunEvent.HealAll;
 import dev.ordeal.checkers.internal.rules.LogRule;
 import dev.ordeal.checkers.internal.timeline.AppliedFault;
 import dev.ordeal.checkers.internal.timeline.FaultTimeline;
+import dev.ordeal.checkers.internal.timeline.TriggersOf;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;

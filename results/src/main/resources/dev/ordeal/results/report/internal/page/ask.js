@@ -1,32 +1,41 @@
 const MOST_ROWS = 300;
 
-/** Converts a query to a predicate. An operation must match every word of the query. */
+/**
+ * Converts a query to a predicate. An operation must match every word of the query.
+ * @param {string} query
+ * @returns {(op: Operation) => boolean}
+ */
 function asks(query) {
   const words = query.trim().split(/\s+/).filter((word) => word);
   const tests = words.map((word) => {
     const [name, ...rest] = word.split(':');
     const value = rest.join(':');
-    const exact = {
+    /** @type {Record<string, (op: Operation) => boolean>} */
+    const filters = {
       'key': (op) => op.keys.includes(value),
       'client': (op) => String(op.process) === value.replace(/^p/, ''),
       'f': (op) => op.f === value,
       'end': (op) => op.how === value,
       'node': (op) => nodeOf(op.process) === value,
-    }[name];
+    };
     const text = word.toLowerCase();
-    return value && exact
-      ? exact
-      : (op) => (op.f + ' ' + op.input + ' ' + op.output).toLowerCase().includes(text);
+    return value && Object.hasOwn(filters, name)
+      ? filters[name]
+      : (/** @type {Operation} */ op) => (op.f + ' ' + op.input + ' ' + op.output).toLowerCase().includes(text);
   });
   return (op) => tests.every((test) => test(op));
 }
 
+/** @param {string} query */
 function ask(query) {
-  /** @type {!HTMLInputElement} */ (byId('query')).value = query;
+  /** @type {HTMLInputElement} */ (byId('query')).value = query;
   list();
 }
 
-/** Returns the key that a query filters by, or an empty string. */
+/**
+ * Returns the key that a query filters by, or an empty string.
+ * @param {string} query
+ */
 function keyIn(query) {
   const word = query.split(/\s+/).find((one) => one.startsWith('key:') && one.length > 4);
   return word ? word.slice(4) : '';
@@ -34,7 +43,7 @@ function keyIn(query) {
 
 /** Lists the matching operations from the visible range on; those of one key in order of effect. */
 function list() {
-  const query = /** @type {!HTMLInputElement} */ (byId('query')).value;
+  const query = /** @type {HTMLInputElement} */ (byId('query')).value;
   const key = keyIn(query);
   const fitting = operations.filter(asks(query));
   if (key) fitting.sort((a, b) => a.turn - b.turn);
@@ -53,24 +62,28 @@ function list() {
     html('tr', {}, ...heads.map((name) => html('th', {scope: 'col'}, name))),
     ...shown.map((op) => rowOf(op, isHeld ? [heldIn(op, key) || (op.how === 'ok' ? 'unknown' : '')] : [])));
   const rows = byId('operations').querySelectorAll('tr[tabindex]');
-  const current = /** @type {?HTMLElement} */ (byId('operations').querySelector('[aria-selected="true"]') ?? rows[0]);
+  const current = /** @type {HTMLElement | null} */ (byId('operations').querySelector('[aria-selected="true"]') ?? rows[0]);
   if (!current) return;
   current.setAttribute('tabindex', '0');
-  const box = /** @type {!Element} */ (byId('operations').parentElement);
+  const box = parentOf('operations');
   const below = current.offsetTop - box.scrollTop;
   if (below < 0 || below + current.offsetHeight > box.clientHeight) box.scrollTop = current.offsetTop - box.clientHeight / 2;
   if (isFocused) current.focus();
 }
 
-/** Returns the value of a key, or of the only object, after an operation. */
+/**
+ * Returns the value of a key, or of the only object, after an operation.
+ * @param {Operation} op
+ * @param {string} key
+ */
 function heldIn(op, key) {
   const held = op.held[key ? op.keys.indexOf(key) : op.keys.length ? -1 : 0] ?? '';
   return held && !op.fits ? '✗ ' + held : held;
 }
 
 /**
- * @param {!Operation} op
- * @param {!Array<string>} more
+ * @param {Operation} op
+ * @param {string[]} more
  */
 function rowOf(op, more) {
   const row = html('tr', {tabindex: -1, 'aria-selected': op.n === view.selected},
@@ -81,12 +94,12 @@ function rowOf(op, more) {
     html('td', {}, op.how === 'ok' ? op.output || 'ok' : op.how + (op.output ? ': ' + op.output : '')),
     ...more.map((text) => html('td', {}, text)));
   on(row, 'click', () => select(op.n));
-  on(row, 'keydown', /** @param {!KeyboardEvent} event */ (event) => {
+  on(row, 'keydown', (event) => {
     if (event.key === 'Enter') select(op.n);
     const next = event.key === 'ArrowDown' ? row.nextElementSibling : event.key === 'ArrowUp' ? row.previousElementSibling : null;
     if (next && next.hasAttribute('tabindex')) {
       event.preventDefault();
-      /** @type {!HTMLElement} */ (next).focus();
+      /** @type {HTMLElement} */ (next).focus();
     }
   });
   return row;
@@ -100,6 +113,10 @@ function detail() {
     return;
   }
   const end = Math.min(op.end, run.end);
+  /**
+   * @param {string} text
+   * @param {string} query
+   */
   const asked = (text, query) => {
     const button = html('button', {type: 'button'}, text);
     on(button, 'click', () => ask(query));
@@ -114,6 +131,10 @@ function detail() {
     ...linesThen(op.begin - NEAR, end + NEAR));
 }
 
+/**
+ * @param {number} from
+ * @param {number} to
+ */
 function faultsThen(from, to) {
   return run.faults
     .filter((fault) => fault.from <= to && (fault.to ?? Infinity) >= from)
@@ -121,7 +142,11 @@ function faultsThen(from, to) {
       + (fault.to === null ? ' onwards' : ' to ' + seconds(fault.to))));
 }
 
-/** Returns the log lines of all nodes in a time range, sorted by time. */
+/**
+ * Returns the log lines of all nodes in a time range, sorted by time.
+ * @param {number} from
+ * @param {number} to
+ */
 function linesIn(from, to) {
   return Object.keys(run.logs)
     .flatMap((node) => run.logs[node].map(([time, text]) => ({node, time, text})))
@@ -129,6 +154,10 @@ function linesIn(from, to) {
     .sort((a, b) => a.time - b.time);
 }
 
+/**
+ * @param {number} from
+ * @param {number} to
+ */
 function linesThen(from, to) {
   const lines = linesIn(from, to).slice(0, MOST_ROWS);
   return lines.length

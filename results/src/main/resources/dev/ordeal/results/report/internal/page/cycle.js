@@ -1,7 +1,7 @@
 /**
  * Draws a dependency cycle. Each transaction is above the one that it must precede, each arrow
  * gives the reason, and the last arrow leads back to the first transaction.
- * @param {!Anomaly} anomaly
+ * @param {Anomaly} anomaly
  */
 function drawCycle(anomaly) {
   const steps = anomaly.cycle;
@@ -17,8 +17,8 @@ function drawCycle(anomaly) {
 }
 
 /**
- * @param {!CycleStep} step
- * @param {!Bar|undefined} bar
+ * @param {CycleStep} step
+ * @param {Bar | undefined} bar
  */
 function transaction(step, bar) {
   const button = html('button', {type: 'button'}, ...(bar

@@ -1,42 +1,53 @@
 /**
  * @param {string} id
- * @return {!Element}
+ * @returns {HTMLElement}
  */
 function byId(id) {
-  return /** @type {!Element} */ (document.getElementById(id));
+  return /** @type {HTMLElement} */ (document.getElementById(id));
 }
 
 /**
+ * Returns the parent of the element with an ID.
+ * @param {string} id
+ * @returns {HTMLElement}
+ */
+function parentOf(id) {
+  return /** @type {HTMLElement} */ (byId(id).parentElement);
+}
+
+/** @typedef {Record<string, string | number | boolean>} Attributes */
+
+/**
  * Sets an element's attributes and appends its children. Strings become text nodes, never markup.
- * @template T
+ * @template {Element} T
  * @param {T} element
- * @param {!Object} attributes
- * @param {!Array<*>} children
- * @return {T}
+ * @param {Attributes} attributes
+ * @param {(Node | string)[]} children
+ * @returns {T}
  */
 function filled(element, attributes, children) {
-  const target = /** @type {!Element} */ (element);
-  Object.keys(attributes).forEach((name) => target.setAttribute(name, String(attributes[name])));
+  Object.keys(attributes).forEach((name) => element.setAttribute(name, String(attributes[name])));
   children.forEach((child) =>
-    target.append(child instanceof Node ? child : document.createTextNode(String(child))));
+    element.append(child instanceof Node ? child : document.createTextNode(String(child))));
   return element;
 }
 
 /**
- * @param {string} tag
- * @param {!Object} attributes
- * @param {...*} children
- * @return {!Element}
+ * @template {keyof HTMLElementTagNameMap} Tag
+ * @param {Tag} tag
+ * @param {Attributes} attributes
+ * @param {...(Node | string)} children
+ * @returns {HTMLElementTagNameMap[Tag]}
  */
 function html(tag, attributes, ...children) {
   return filled(document.createElement(tag), attributes, children);
 }
 
 /**
- * @param {string} tag
- * @param {!Object} attributes
- * @param {...*} children
- * @return {!Element}
+ * @param {keyof SVGElementTagNameMap} tag
+ * @param {Attributes} attributes
+ * @param {...(Node | string)} children
+ * @returns {SVGElement}
  */
 function svg(tag, attributes, ...children) {
   return filled(document.createElementNS('http://www.w3.org/2000/svg', tag), attributes, children);
@@ -45,7 +56,7 @@ function svg(tag, attributes, ...children) {
 /**
  * Fills a description list with pairs of label and text, skipping empty texts.
  * @param {string} id
- * @param {!Array<!Array<string>>} pairs
+ * @param {string[][]} pairs
  */
 function describe(id, pairs) {
   byId(id).replaceChildren(
@@ -58,7 +69,7 @@ const colours = new Map();
 /**
  * Returns a colour of the style sheet.
  * @param {string} name
- * @return {string}
+ * @returns {string}
  */
 function colour(name) {
   if (!colours.has(name)) {
@@ -68,12 +79,13 @@ function colour(name) {
 }
 
 /**
- * Adds an event listener whose event type the caller declares.
- * @param {!EventTarget} target
- * @param {string} type
- * @param {function(?): *} listener
- * @param {!AddEventListenerOptions=} options
+ * Adds an event listener. The event's name determines the type of the listener's argument.
+ * @template {keyof HTMLElementEventMap} Type
+ * @param {EventTarget} target
+ * @param {Type} type
+ * @param {(event: HTMLElementEventMap[Type]) => void} listener
+ * @param {AddEventListenerOptions} [options]
  */
 function on(target, type, listener, options) {
-  target.addEventListener(type, listener, options);
+  target.addEventListener(type, /** @type {EventListener} */ (listener), options);
 }

@@ -4,7 +4,7 @@ const RESULTS = new Map([
 
 /**
  * Shows the results of the experiments, above the session that the rest of the report shows.
- * @param {!Experiments} all
+ * @param {Experiments} all
  */
 function listExperiments(all) {
   const rows = [...RESULTS.keys()].flatMap((status) => all.rows.filter((row) => row.status === status));
@@ -20,8 +20,8 @@ function listExperiments(all) {
   byId('list').removeAttribute('hidden');
   if (all.isWhole) {
     for (const id of ['required', 'shown']) {
-      byId(id).firstElementChild.append(' of all sessions');
-      byId('take').parentElement.before(byId(id));
+      byId(id).firstElementChild?.append(' of all sessions');
+      parentOf('take').before(byId(id));
     }
   }
   if (requested && requested.attempt && requested.attempt.session === all.session) showAttempt(requested.attempt);
@@ -29,15 +29,16 @@ function listExperiments(all) {
 
 /**
  * Draws a bar for each outage. The order is that of the names, so that two reports can be compared.
- * @param {!Array<!Experiment>} rows
+ * @param {Experiment[]} rows
  */
 function drawOutages(rows) {
-  const measured = rows.filter((row) => row.outage && (row.outage.millis >= 0 || row.outage.changes > 0))
+  const measured = rows.flatMap(({name, outage}) => outage && (outage.millis >= 0 || outage.changes > 0) ? [{name, outage}] : [])
     .sort((one, other) => one.name < other.name ? -1 : 1);
   const longest = Math.max(1000, ...measured.map((row) => row.outage.millis));
+  /** @param {...(Node | string)} content */
   const cell = (...content) => html('span', {role: 'cell'}, ...content);
   byId('outages').replaceChildren(...measured.map((row) => {
-    const {millis, changes, isDeclared, isViolation} = /** @type {!Outage} */ (row.outage);
+    const {millis, changes, isDeclared, isViolation} = row.outage;
     const bar = html('i', {class: isViolation ? 'violated' : isDeclared ? 'declared' : ''});
     bar.style.width = 100 * millis / longest + '%';
     return html('div', {role: 'row'},
@@ -51,12 +52,16 @@ function drawOutages(rows) {
 
 /**
  * Returns a row that opens to its evidence and its commands.
- * @param {!Experiment} row
+ * @param {Experiment} row
  * @param {number} session the session that this report shows
  * @param {boolean} isOpen
  */
 function experimentOf(row, session, isOpen) {
   const attempt = row.attempt;
+  /**
+   * @param {string} label
+   * @param {string} text
+   */
   const item = (label, text) => text ? [html('dt', {}, label), html('dd', {}, html('pre', {}, text))] : [];
   const evidence = attempt ? [
     ...item('witness', attempt.witness),
@@ -74,7 +79,7 @@ function experimentOf(row, session, isOpen) {
 
 /**
  * @param {string} name
- * @param {!Attempt} attempt
+ * @param {Attempt} attempt
  * @param {number} session the session that this report shows
  */
 function linkTo(name, attempt, session) {
@@ -92,12 +97,12 @@ function linkTo(name, attempt, session) {
 
 /**
  * Zooms to an experiment, and scrolls to its witness or else to the timeline.
- * @param {!Attempt} attempt
+ * @param {Attempt} attempt
  */
 function showAttempt(attempt) {
   const anomaly = run.anomalies[attempt.anomaly];
   if (anomaly) showAnomaly(attempt.anomaly);
   select(operations.findIndex((op) => anomaly ? op.at === focusOf(anomaly) : op.begin >= attempt.from));
   show(attempt.from, attempt.to);
-  (anomaly ? byId('session') : byId('timeline').parentElement).scrollIntoView();
+  (anomaly ? byId('session') : parentOf('timeline')).scrollIntoView();
 }

@@ -1,4 +1,8 @@
-/** Returns a link that downloads a text as a file. */
+/**
+ * Returns a link that downloads a text as a file.
+ * @param {string} name
+ * @param {string} text
+ */
 function file(name, text) {
   const link = html('a', {download: name, href: URL.createObjectURL(new Blob([text], {type: 'text/plain'}))}, name);
   return link;
@@ -28,6 +32,7 @@ function listClues() {
 
 function listObligations() {
   if (!run.obligations.length) return;
+  /** @param {string} status */
   const kind = (status) => status === 'met' ? 'cell valid' : status === 'unmet' ? 'cell inconclusive' : 'cell';
   byId('obligations').replaceChildren(
     html('tr', {}, ...['obligation', 'status', 'findings', 'evidence'].map((name) => html('th', {scope: 'col'}, name))),
@@ -36,7 +41,7 @@ function listObligations() {
       html('td', {}, row[2]), html('td', {}, row[3]))));
   byId('required').removeAttribute('hidden');
   // A violation stands whatever the obligations show, so the timeline comes first.
-  if (run.anomalies.length) byId('timeline').parentElement.after(byId('required'));
+  if (run.anomalies.length) parentOf('timeline').after(byId('required'));
 }
 
 /** The time of the lost writes explains them best, so the timeline moves up to the witness. */
@@ -44,10 +49,14 @@ function showLosses() {
   if (!run.losses) return;
   byId('losses').textContent = run.losses.summary;
   byId('losses').removeAttribute('hidden');
-  byId('violation').after(/** @type {!Element} */ (byId('timeline').parentElement));
+  byId('violation').after(parentOf('timeline'));
 }
 
 function legend() {
+  /**
+   * @param {string} kind
+   * @param {string} text
+   */
   const sign = (kind, text) => [html('i', {class: kind}), text];
   byId('legend').replaceChildren(
     ...sign('ok', 'ok: succeeded'), ...sign('fail', 'fail: had no effect'), ...sign('info', 'info: indeterminate'),
@@ -92,8 +101,8 @@ function listAnomalies() {
   byId('anomalies').replaceChildren(...kinds.map((name) => {
     const alike = run.anomalies.filter((anomaly) => anomaly.name === name);
     const button = html('button', {type: 'button'}, name);
-    const menu = /** @type {!HTMLSelectElement} */ (html('select', {'aria-label': name},
-      ...alike.map((anomaly, k) => html('option', {}, `${k + 1} of ${alike.length}`))));
+    const menu = html('select', {'aria-label': name},
+      ...alike.map((anomaly, k) => html('option', {}, `${k + 1} of ${alike.length}`)));
     const open = () => {
       const anomaly = alike[menu.selectedIndex];
       showAnomaly(run.anomalies.indexOf(anomaly));

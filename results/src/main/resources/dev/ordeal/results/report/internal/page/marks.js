@@ -3,15 +3,14 @@ const densest = run.density ? Math.max(1, ...run.density.lanes.map((counts) => M
 
 /** An image with one pixel per time step and lane. Darker means more operations. */
 const density = (() => {
-  const picture = /** @type {!HTMLCanvasElement} */ (document.createElement('canvas'));
+  const picture = document.createElement('canvas');
   let shade = '';
-  return () => {
+  return (/** @type {number[][]} */ counted) => {
     if (shade === colour('soft')) return picture;
     shade = colour('soft');
-    const counted = run.density.lanes;
     picture.width = counted[0].length;
     picture.height = counted.length;
-    const ink = /** @type {!CanvasRenderingContext2D} */ (picture.getContext('2d'));
+    const ink = /** @type {CanvasRenderingContext2D} */ (picture.getContext('2d'));
     ink.fillStyle = shade;
     counted.forEach((counts, lane) => counts.forEach((count, i) => {
       ink.globalAlpha = count ? 0.1 + 0.3 * count / densest : 0;
@@ -31,15 +30,15 @@ function drawDensity() {
   const wide = xOf((first + count) * step) - from;
   pen.imageSmoothingEnabled = false;
   counted.forEach((_, lane) => {
-    const row = rowOfLane.get(lane);
-    pen.drawImage(density(), first, lane, count, 1, from, row.y + 2, wide, row.height - 5);
+    const row = rowOfLane(lane);
+    pen.drawImage(density(counted), first, lane, count, 1, from, row.y + 2, wide, row.height - 5);
   });
 }
 
 /** Draws the acknowledged writes of each time step as a column, whose lost part is red. */
 function drawWrites() {
   const row = rows.find((one) => one.kind === 'writes');
-  if (!row) return;
+  if (!row || !run.losses) return;
   const {interval: step, acknowledged, lost} = run.losses;
   const unit = (row.height - 10) / Math.max(...acknowledged);
   const bottom = row.y + row.height - 5;
@@ -55,8 +54,12 @@ function drawWrites() {
   });
 }
 
-/** Describes the writes that were acknowledged in the time step of a moment. */
+/**
+ * Describes the writes that were acknowledged in the time step of a moment.
+ * @param {number} time
+ */
 function writesAt(time) {
+  if (!run.losses) return '';
   const {interval: step, acknowledged, lost, values} = run.losses;
   const i = Math.floor(time / step);
   if (!acknowledged[i]) return '';
@@ -66,11 +69,16 @@ function writesAt(time) {
 const lostWrites = new Set(run.losses ? run.losses.at : []);
 const inWitness = new Set(run.anomalies.flatMap((anomaly) => anomaly.bars.map((bar) => bar.at)));
 
+/** @typedef {{op: Operation, x: number, length: number}} PlacedOperation */
+
 /** Draws each operation as a bar, skipping bars that an earlier one would cover. */
 function drawOperations() {
   const shades = {ok: colour('ok'), fail: colour('fail'), info: colour('info')};
+  /** @type {Record<Ending, number[]>} */
   const drawn = {ok: [], fail: [], info: []};
+  /** @type {PlacedOperation[]} */
   const marked = [];
+  /** @type {PlacedOperation[]} */
   const lost = [];
   for (const op of operations) {
     if (op.begin > view.to) break;
@@ -86,7 +94,7 @@ function drawOperations() {
   }
   lost.forEach(({op, x, length}) => drawBar(op, x, length, colour('bad')));
   marked.forEach(({op, x, length}) => {
-    const row = rowOfLane.get(op.lane);
+    const row = rowOfLane(op.lane);
     pen.strokeStyle = colour(op.n === view.selected ? 'text' : 'bad');
     pen.lineWidth = 2;
     pen.strokeRect(x - 1, row.y + 1, length + 2, row.height - 3);
@@ -94,9 +102,15 @@ function drawOperations() {
   });
 }
 
-/** Draws a filled bar for ok, an outline for fail, and a dashed outline for info. */
+/**
+ * Draws a filled bar for ok, an outline for fail, and a dashed outline for info.
+ * @param {Operation} op
+ * @param {number} x
+ * @param {number} length
+ * @param {string} shade
+ */
 function drawBar(op, x, length, shade) {
-  const row = rowOfLane.get(op.lane);
+  const row = rowOfLane(op.lane);
   if (op.how === 'ok' || length < 3) {
     pen.fillStyle = shade;
     pen.fillRect(x, row.y + 2, length, row.height - 5);

@@ -1,12 +1,12 @@
 /** Throughput, latency and in-flight operations, on the time axis of the timeline. */
 const plots = (() => {
-  /** @type {!Array<!uPlot>} */
+  /** @type {uPlot[]} */
   const made = [];
   const shades = ['ok', 'fail', 'info', 'text'];
 
   /**
    * Shades the fault windows behind the curves.
-   * @param {!uPlot} plot
+   * @param {uPlot} plot
    */
   const bands = (plot) => {
     const {ctx, bbox} = plot;
@@ -25,10 +25,11 @@ const plots = (() => {
    * recovery is drawn.
    * @param {string} what
    */
-  const recoveries = (what) => /** @param {!uPlot} plot */ (plot) => {
+  const recoveries = (what) => /** @param {uPlot} plot */ (plot) => {
     const {ctx, bbox} = plot;
     const scale = window.devicePixelRatio || 1;
     const room = 52 * scale;
+    /** @type {{x: number, text: string}[]} */
     const marks = [];
     run.recovery.filter((mark) => mark.what === what && mark.at >= view.from && mark.at <= view.to)
       .sort((a, b) => b.after - a.after)
@@ -50,7 +51,7 @@ const plots = (() => {
 
   /**
    * Draws the latency of each successful operation as a point, at most one per pixel.
-   * @param {!uPlot} plot
+   * @param {uPlot} plot
    */
   const points = (plot) => {
     const {ctx, bbox} = plot;
@@ -76,7 +77,7 @@ const plots = (() => {
 
   /**
    * Clips a curve to the visible area: the browser draws every dash, even off screen.
-   * @param {!uPlot} plot
+   * @param {uPlot} plot
    * @param {number} series
    * @param {number} first
    * @param {number} last
@@ -84,7 +85,16 @@ const plots = (() => {
   const inSight = (plot, series, first, last) => {
     const [times, values] = [plot.data[0], plot.data[series]];
     const [left, right] = [plot.bbox.left - 10, plot.bbox.left + plot.bbox.width + 10];
-    const place = (i) => ({x: plot.valToPos(times[i], 'x', true), y: plot.valToPos(values[i], 'y', true)});
+    /** @param {number} i */
+    const place = (i) => ({
+      x: plot.valToPos(times[i], 'x', true),
+      y: plot.valToPos(/** @type {number} */ (values[i]), 'y', true),
+    });
+    /**
+     * @param {number} x
+     * @param {{x: number, y: number}} a
+     * @param {{x: number, y: number}} b
+     */
     const at = (x, a, b) => a.y + (b.y - a.y) * (x - a.x) / (b.x - a.x);
     const stroke = new Path2D();
     for (let i = first; i < last; i++) {
@@ -96,12 +106,13 @@ const plots = (() => {
       }
       stroke.lineTo(Math.min(right, b.x), b.x > right ? at(right, a, b) : b.y);
     }
-    return {stroke, fill: null, clip: null, band: null, gaps: null, flags: 0};
+    return {stroke, fill: null, clip: null, band: null, flags: 0};
   };
 
   /**
    * Returns a formatter that appends a unit to the tick labels of an axis.
    * @param {string} unit
+   * @returns {uPlot.Axis.DynamicValues}
    */
   const withUnit = (unit) => (_, ticks) =>
     ticks.map((tick) => tick === null ? null : (Number(tick.toPrecision(10)) + ' ' + unit).trim());
@@ -109,11 +120,12 @@ const plots = (() => {
   /**
    * @param {string} title
    * @param {string} unit
-   * @param {!Array<string>} curves
-   * @param {{scale: (!Object|undefined), points: (boolean|undefined), back: (string|undefined), shade: (number|undefined)}} more
+   * @param {Exclude<keyof Run['plots'], 'time'>[]} curves
+   * @param {{scale?: uPlot.Scale, points?: boolean, back?: string, shade?: number}} more
    */
   const add = (title, unit, curves, more) => {
     const axis = {stroke: () => colour('soft'), grid: {stroke: () => colour('line'), width: 1}, ticks: {stroke: () => colour('line')}};
+    /** @type {uPlot.Options} */
     const options = {
       title,
       width: byId('plots').clientWidth,
@@ -127,7 +139,7 @@ const plots = (() => {
       ],
       series: [
         {label: 'time', value: (_, time) => time === null ? '' : time.toFixed(2) + ' s'},
-        ...curves.map((curve, i) => ({
+        ...curves.map(/** @returns {uPlot.Series} */ (curve, i) => ({
           label: curve === 'open' ? 'in flight' : curve, stroke: () => colour(shades[more.shade ?? i]), width: 1.5, dash: i ? [6, 3 * i] : [],
           points: {show: false}, paths: inSight,
           value: (_, number) => number === null ? '' : number + ' ' + unit,
@@ -136,7 +148,7 @@ const plots = (() => {
       hooks: {
         drawClear: [bands],
         draw: [...(more.points ? [points] : []), ...(more.back ? [recoveries(more.back)] : [])],
-        setSelect: [/** @param {!uPlot} plot */ (plot) => {
+        setSelect: [(plot) => {
           if (plot.select.width < 4) return;
           const from = plot.posToVal(plot.select.left, 'x') * 1e6;
           const to = plot.posToVal(plot.select.left + plot.select.width, 'x') * 1e6;
@@ -145,6 +157,7 @@ const plots = (() => {
         }],
       },
     };
+    /** @type {uPlot.AlignedData} */
     const data = [run.plots.time, ...curves.map((curve) => run.plots[curve])];
     made.push(new uPlot(options, data, byId('plots')));
   };

@@ -13,7 +13,7 @@ function listPoints() {
   byId('sweep').removeAttribute('hidden');
 }
 
-/** @param {!Point} point */
+/** @param {Point} point */
 function pointRow(point) {
   const faults = point.faults.length
     ? point.faults.map(faultAtPoint)
@@ -27,7 +27,7 @@ function pointRow(point) {
 
 /**
  * Returns the name of a point, which opens its stack trace if it has one.
- * @param {!Point} point
+ * @param {Point} point
  */
 function stackOf(point) {
   if (!point.stack.length) return html('div', {class: 'stackless'}, point.point);
@@ -38,14 +38,14 @@ function stackOf(point) {
 
 /**
  * Returns a fault with its time, as a link that zooms the timeline to it.
- * @param {!PointFault} injected
+ * @param {PointFault} injected
  */
 function faultAtPoint(injected) {
   const fault = run.faults[injected.at];
   const from = Math.max(0, fault.from - AROUND_FAULT);
   const to = (fault.to ?? fault.from) + AROUND_FAULT;
   const link = html('a', {href: `#from=${from}&to=${to}`}, seconds(fault.from));
-  on(link, 'click', /** @param {!Event} event */ (event) => {
+  on(link, 'click', (event) => {
     event.preventDefault();
     show(from, to);
     byId('timeline').scrollIntoView();

@@ -1,131 +1,128 @@
+/** @typedef {'ok' | 'fail' | 'info'} Ending */
+
 /**
  * A client operation. Times are microseconds since the run began. `turn` is its position in the
  * order of effect. `held` is the value of each of its keys (or of the only object) afterwards, if known.
  * @typedef {{n: number, at: number, begin: number, end: number, process: number, lane: number,
- *   f: string, how: string, input: string, output: string, keys: !Array<string>,
- *   held: !Array<string>, fits: boolean, turn: number}}
+ *   f: string, how: Ending, input: string, output: string, keys: string[],
+ *   held: string[], fits: boolean, turn: number}} Operation
  */
-let Operation;
 
 /**
  * A fault, from the invocation of its injection until it was healed.
- * @typedef {{f: string, text: string, seen: string, from: number, to: ?number, bit: boolean,
- *   blamed: boolean, nodes: !Array<string>}}
+ * @typedef {{f: string, text: string, seen: string, from: number, to: number | null, bit: boolean,
+ *   blamed: boolean, nodes: string[]}} Fault
  */
-let Fault;
 
 /**
  * An operation of a witness. The completion fields are absent if the witness lacks its completion.
- * @typedef {{at: number, process: number, f: string, from: number, to: (number|undefined),
- *   end: (string|undefined), input: string, output: (string|undefined), breaks: (boolean|undefined)}}
+ * @typedef {{at: number, process: number, f: string, from: number, to?: number,
+ *   end?: string, input: string, output?: string, breaks?: boolean}} Bar
  */
-let Bar;
 
 /**
  * An edge of a dependency cycle, from a transaction to the one that it must precede.
- * @typedef {{at: number, reason: string, because: string}}
+ * @typedef {{at: number, reason: string, because: string}} CycleStep
  */
-let CycleStep;
 
 /**
  * An anomaly. `origin` is the operation whose effect a later read proves to be lost or wrong.
- * @typedef {{name: string, because: string, meaning: string, hint: (string|undefined), causes: string,
- *   argument: !Array<string>, bars: !Array<!Bar>, cycle: !Array<!CycleStep>, notation: string,
- *   suspects: !Array<number>, culprit: string, suspect: string,
- *   origin: ?{at: number, from: number, to: number}}}
+ * @typedef {{name: string, because: string, meaning: string, hint?: string, causes: string,
+ *   argument: string[], bars: Bar[], cycle: CycleStep[], notation: string,
+ *   suspects: number[], culprit: string, suspect: string,
+ *   origin: {at: number, from: number, to: number} | null}} Anomaly
  */
-let Anomaly;
 
 /**
  * A message. `arrives` is the row after which it was received, or negative if it was not.
- * @typedef {{from: string, to: string, arrives: number, detail: string}}
+ * @typedef {{from: string, to: string, arrives: number, detail: string}} DiagramArrow
  */
-let DiagramArrow;
 
 /**
  * @typedef {{kind: string, time_ns: number, lane: string, label: string, text: string, folded: number,
- *   states: !Array<string>, arrows: !Array<!DiagramArrow>}}
+ *   states: string[], arrows: DiagramArrow[]}} DiagramRow
  */
-let DiagramRow;
 
 /**
  * The sequence diagram of a simulated failure.
- * @typedef {{anomaly: string, clients: !Array<string>, nodes: !Array<string>, rows: !Array<!DiagramRow>,
- *   omitted: !Array<string>}}
+ * @typedef {{anomaly: string, clients: string[], nodes: string[], rows: DiagramRow[],
+ *   omitted: string[]}} Diagram
  */
-let Diagram;
 
 /**
  * A fault at a point. `at` is its position among the faults of the run.
- * @typedef {{at: number, name: string, blame: string}}
+ * @typedef {{at: number, name: string, blame: string}} PointFault
  */
-let PointFault;
 
 /**
  * A point of a JVM. `site` is the position of its call site in `stack`, or negative if it has none.
- * @typedef {{point: string, node: string, isAtStart: boolean, faults: !Array<!PointFault>,
- *   stack: !Array<string>, site: number}}
+ * @typedef {{point: string, node: string, isAtStart: boolean, faults: PointFault[],
+ *   stack: string[], site: number}} Point
  */
-let Point;
 
 /**
  * Where an experiment ran. `anomaly` is a position among those of its session, or negative.
- * @typedef {{session: number, from: number, to: number, anomaly: number, witness: string, logs: !Array<string>}}
+ * @typedef {{session: number, from: number, to: number, anomaly: number, witness: string, logs: string[]}} Attempt
  */
-let Attempt;
 
 /**
  * What an experiment did to the availability of its cluster. A missing measurement is negative.
- * @typedef {{millis: number, changes: number, isDeclared: boolean, isViolation: boolean}}
+ * @typedef {{millis: number, changes: number, isDeclared: boolean, isViolation: boolean}} Outage
  */
-let Outage;
 
 /**
- * @typedef {{name: string, status: string, reason: string, notes: !Array<string>, command: string,
- *   accept: !Array<string>, attempt: (!Attempt|undefined), outage: (!Outage|undefined)}}
+ * @typedef {{name: string, status: string, reason: string, notes: string[], command: string,
+ *   accept: string[], attempt?: Attempt, outage?: Outage}} Experiment
  */
-let Experiment;
 
 /**
  * The results of a whole run, or of one session. The rest of the report shows `session`.
  * @typedef {{outcome: string, summary: string, session: number, isWhole: boolean,
- *   remarks: !Array<!Array<string>>, rows: !Array<!Experiment>}}
+ *   remarks: string[][], rows: Experiment[]}} Experiments
  */
-let Experiments;
+
+/**
+ * The acknowledged and the lost writes of each time step.
+ * @typedef {{summary: string, interval: number, acknowledged: number[], lost: number[],
+ *   values: string[], at: number[]}} Losses
+ */
 
 /**
  * The data that PageData computed for the run. Operations and plots are stored in columns.
- * @typedef {{trial: string, outcome: string, reason: string, promise: string, about: !Object<string, string>,
- *   facts: !Array<!Array<string>>, text: string, end: number, nodes: !Array<string>, clientsAt: !Array<string>,
- *   lanes: number, operations: number, anomalies: !Array<!Anomaly>, faults: !Array<!Fault>,
- *   services: !Array<{name: string, about: string, isLink: boolean, faults: !Array<number>}>,
- *   points: ?{summary: string, brokenHooks: !Array<string>, rows: !Array<!Point>},
+ * @typedef {{trial: string, outcome: string, reason: string, promise: string, about: Record<string, string>,
+ *   facts: string[][], text: string, end: number, nodes: string[], clientsAt: string[],
+ *   lanes: number, operations: number, anomalies: Anomaly[], faults: Fault[],
+ *   services: Array<{name: string, about: string, isLink: boolean, faults: number[]}>,
+ *   points: {summary: string, brokenHooks: string[], rows: Point[]} | null,
  *   ops: {count: number, at: string, begin: string, took: string, process: string, f: string,
  *     end: string, input: string, output: string, keys: string, held: string, fits: string,
- *     turn: string, texts: !Array<string>, functions: !Array<string>},
- *   density: ?{step: number, lanes: !Array<!Array<number>>},
- *   plots: {time: !Array<number>, ok: !Array<number>, fail: !Array<number>, info: !Array<number>,
- *     open: !Array<number>, p50: !Array<?number>, p99: !Array<?number>},
- *   losses: ?{summary: string, interval: number, acknowledged: !Array<number>, lost: !Array<number>,
- *     values: !Array<string>, at: !Array<number>},
- *   recovery: !Array<{what: string, fault: string, at: number, after: number}>,
- *   roles: !Object<string, !Array<!Array<?>>>, logs: !Object<string, !Array<!Array<?>>>, test: ?{name: string, text: string},
- *   clues: !Array<!Array<string>>, obligations: !Array<!Array<string>>,
- *   diagram: ?Diagram, experiments: (!Experiments|undefined), served: (boolean|undefined)}}
+ *     turn: string, texts: string[], functions: string[]},
+ *   density: {step: number, lanes: number[][]} | null,
+ *   plots: {time: number[], ok: number[], fail: number[], info: number[],
+ *     open: number[], p50: Array<number | null>, p99: Array<number | null>},
+ *   losses: Losses | null,
+ *   recovery: Array<{what: string, fault: string, at: number, after: number}>,
+ *   roles: Record<string, [from: number, role: string][]>, logs: Record<string, [time: number, text: string][]>,
+ *   test: {name: string, text: string} | null,
+ *   clues: string[][], obligations: string[][],
+ *   diagram: Diagram | null, experiments?: Experiments, served?: boolean}} Run
  */
-let Run;
 
+/** @type {Ending[]} */
 const ENDINGS = ['ok', 'fail', 'info'];
 
-const run = /** @type {!Run} */ (JSON.parse(byId('run').textContent));
+const run = /** @type {Run} */ (JSON.parse(byId('run').textContent));
 
-/** @type {!Array<Operation>} */
+/** @type {Operation[]} */
 const operations = (() => {
   const {count, texts, functions} = run.ops;
+  /** @param {string} text */
   const column = (text) => text.split(',').map(Number);
+  /** @param {string} text */
   const lists = (text) => text.split(',').map((some) => some ? some.split(' ').map((one) => texts[Number(one)]) : []);
   const [at, begin, length, process, f, end, input, output, fits, turn] =
-    ['at', 'begin', 'took', 'process', 'f', 'end', 'input', 'output', 'fits', 'turn'].map((name) => column(run.ops[name] ?? ''));
+    /** @type {const} */ (['at', 'begin', 'took', 'process', 'f', 'end', 'input', 'output', 'fits', 'turn'])
+      .map((name) => column(run.ops[name] ?? ''));
   const keys = lists(run.ops.keys ?? '');
   const held = lists(run.ops.held ?? '');
   return Array.from({length: count}, (_, n) => ({
@@ -149,7 +146,7 @@ const operations = (() => {
 /**
  * Returns the node that a client was assigned to.
  * @param {number} process
- * @return {string}
+ * @returns {string}
  */
 function nodeOf(process) {
   return run.clientsAt.length ? run.clientsAt[process % run.clientsAt.length] : '';
@@ -158,7 +155,7 @@ function nodeOf(process) {
 /**
  * Formats a client and its node.
  * @param {number} process
- * @return {string}
+ * @returns {string}
  */
 function who(process) {
   return 'p' + process + (nodeOf(process) ? ' at ' + nodeOf(process) : '');
@@ -167,7 +164,7 @@ function who(process) {
 /**
  * Formats a point in time.
  * @param {number} micros
- * @return {string}
+ * @returns {string}
  */
 function seconds(micros) {
   if (micros < 1000 && micros % 1) return Math.round(micros * 1000) + ' ns';
@@ -177,7 +174,7 @@ function seconds(micros) {
 /**
  * Formats a duration.
  * @param {number} micros
- * @return {string}
+ * @returns {string}
  */
 function took(micros) {
   if (micros === Infinity) return 'never completed';
@@ -187,7 +184,7 @@ function took(micros) {
 /**
  * Formats the request and the result of an operation.
  * @param {{f: string, input: string, output: string, how: string}} op
- * @return {string}
+ * @returns {string}
  */
 function words(op) {
   if (op.how === 'ok' && op.f === 'txn') return 'txn ' + op.output;

@@ -4,11 +4,12 @@ const ROWS_BEFORE_WITNESS = 6;
 
 /**
  * Draws the messages that led to a failure of a simulated run. Time runs downwards, not to scale.
- * @param {!Diagram} diagram
+ * @param {Diagram} diagram
  */
 function drawSequence(diagram) {
   const lanes = diagram.clients.concat(diagram.nodes);
   const step = Math.max(SEQUENCE.leastLane, Math.min(SEQUENCE.lane, SEQUENCE.lanesWidth / lanes.length));
+  /** @param {string} lane */
   const x = (lane) => SEQUENCE.gutter + (lanes.indexOf(lane) + 0.3) * step;
   const margin = SEQUENCE.gutter + (lanes.length - 0.3) * step;
   const box = byId('sequence');
@@ -27,18 +28,28 @@ function drawSequence(diagram) {
   box.scrollTop = first < 0 ? box.scrollHeight : (first - ROWS_BEFORE_WITNESS) * SEQUENCE.row;
 }
 
-/** Returns the y coordinate of a row's arrows. */
+/**
+ * Returns the y coordinate of a row's arrows.
+ * @param {number} i
+ */
 function rowLine(i) {
   return i * SEQUENCE.row + 18;
 }
 
 /**
  * Draws each lane, coloured by the state of its node, or while its client waits for a result.
- * @param {!Diagram} diagram
+ * @param {Diagram} diagram
+ * @param {(lane: string) => number} x
  */
 function lifelines(diagram, x) {
   const rows = diagram.rows;
   const end = rowLine(rows.length) - 12;
+  /**
+   * @param {string} lane
+   * @param {number} from
+   * @param {number} to
+   * @param {string} kind
+   */
   const part = (lane, from, to, kind) =>
     svg('line', {x1: x(lane), x2: x(lane), y1: from, y2: Math.min(to, end), class: 'life ' + kind});
   const parts = diagram.clients.concat(diagram.nodes).map((lane) => part(lane, 0, end, ''));
@@ -52,7 +63,13 @@ function lifelines(diagram, x) {
   return parts;
 }
 
-/** @param {!DiagramRow} row */
+/**
+ * @param {DiagramRow} row
+ * @param {number} i
+ * @param {(lane: string) => number} x
+ * @param {number} margin
+ * @param {number} width
+ */
 function sequenceRow(row, i, x, margin, width) {
   const y = rowLine(i);
   const details = row.arrows.map((arrow) => arrow.detail).join('\n\n');
@@ -78,7 +95,9 @@ function sequenceRow(row, i, x, margin, width) {
 
 /**
  * Draws a message. If it arrives in a later row, it runs down beside its receiver's lane.
- * @param {!DiagramArrow} arrow
+ * @param {DiagramArrow} arrow
+ * @param {number} i
+ * @param {(lane: string) => number} x
  */
 function arrowOf(arrow, i, x) {
   const [from, to, y] = [x(arrow.from), x(arrow.to), rowLine(i)];

@@ -2,6 +2,7 @@
 function listServices() {
   if (!run.services.length) return;
   const kinds = [...new Set(run.faults.map((fault) => fault.f))];
+  /** @param {Fault[]} faults */
   const cell = (faults) => {
     if (!faults.length) return html('td', {});
     const confirmed = faults.filter((fault) => fault.bit).length;
@@ -12,6 +13,7 @@ function listServices() {
     return html('td', {}, html('span', {class: 'cell' + kind, title},
       (isBlamed ? '✗ ' : '') + confirmed + ' of ' + faults.length));
   };
+  /** @param {Run['services'][number]} one */
   const row = (one) => {
     const met = one.faults.map((at) => run.faults[at]);
     const cells = met.length

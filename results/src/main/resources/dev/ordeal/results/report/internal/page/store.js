@@ -1,32 +1,36 @@
 /**
  * @typedef {{trial: string, time: string, outcome: string, seed: string, operations: string,
- *   faults: string, seconds: ?number, anomaly: string}}
+ *   faults: string, seconds: number | null, anomaly: string}} RunSummary
  */
-let RunSummary;
 
 /** All runs, oldest first. */
-const runs = /** @type {!Array<!RunSummary>} */ (JSON.parse(byId('run').textContent));
+const runs = /** @type {RunSummary[]} */ (JSON.parse(byId('run').textContent));
 const MOST_RUNS = 1000;
 const STRIP = 40;
+/** @type {Record<string, string>} */
 const SIGNS = {'valid': '✓', 'invalid': '✗'};
 
-/** @type {!Array<!RunSummary>} */
+/** @type {RunSummary[]} */
 let chosen = [];
 
-/** @param {!RunSummary} run */
+/** @param {RunSummary} run */
 function pageOf(run) {
   return [run.trial, run.time, 'report.html'].map(encodeURIComponent).join('/');
 }
 
-/** @param {!RunSummary} run */
+/** @param {RunSummary} run */
 function fits(run) {
-  const query = /** @type {!HTMLInputElement} */ (byId('query')).value.toLowerCase();
+  const query = /** @type {HTMLInputElement} */ (byId('query')).value.toLowerCase();
   const text = [run.trial, run.outcome, run.anomaly, run.seed, run.time].join(' ').toLowerCase();
   return query.split(/\s+/).every((word) => text.includes(word));
 }
 
-/** Lists each trial with the outcomes of its runs over time. */
+/**
+ * Lists each trial with the outcomes of its runs over time.
+ * @param {RunSummary[]} shown
+ */
 function listTrials(shown) {
+  /** @type {Map<string, RunSummary[]>} */
   const trials = new Map();
   shown.forEach((run) => trials.set(run.trial, [...(trials.get(run.trial) ?? []), run]));
   byId('trials').replaceChildren(...[...trials].sort().map(([trial, all]) => html('tr', {},
@@ -37,13 +41,13 @@ function listTrials(shown) {
         SIGNS[run.outcome] ?? '?'))))));
 }
 
+/** @param {RunSummary[]} shown */
 function listRuns(shown) {
   const heads = ['', 'trial', 'time', 'seed', 'outcome', 'operations', 'faults', 'duration'];
   byId('runs').replaceChildren(
     html('tr', {}, ...heads.map((head) => html('th', {scope: 'col'}, head))),
     ...shown.slice(-MOST_RUNS).reverse().map((run) => {
-      const box = /** @type {!HTMLInputElement} */ (
-        html('input', {type: 'checkbox', 'aria-label': 'select for comparison: ' + run.trial + ' ' + run.time}));
+      const box = html('input', {type: 'checkbox', 'aria-label': 'select for comparison: ' + run.trial + ' ' + run.time});
       box.checked = chosen.includes(run);
       on(box, 'change', () => choose(run, box.checked));
       return html('tr', {},
@@ -59,12 +63,12 @@ function listRuns(shown) {
 }
 
 /**
- * @param {!RunSummary} run
+ * @param {RunSummary} run
  * @param {boolean} isChosen
  */
 function choose(run, isChosen) {
   chosen = chosen.filter((one) => one !== run).concat(isChosen ? [run] : []).slice(-2);
-  /** @type {!HTMLButtonElement} */ (byId('compare')).disabled = chosen.length < 2;
+  /** @type {HTMLButtonElement} */ (byId('compare')).disabled = chosen.length < 2;
   list();
 }
 

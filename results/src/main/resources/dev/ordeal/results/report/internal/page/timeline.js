@@ -2,14 +2,24 @@ const AXIS = 22;
 const NODE_ROW = 18;
 const WRITES_ROW = 56;
 
-const canvas = /** @type {!HTMLCanvasElement} */ (byId('timeline'));
-const pen = /** @type {!CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+const canvas = /** @type {HTMLCanvasElement} */ (byId('timeline'));
+const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
 
 /** The position of the pointer, at which the crosshair is drawn. */
 const pointer = {x: -1, y: -1};
 
-/** Returns the rows for some network faults, each placed in the first row that is free at its time. */
+/**
+ * A row of the timeline. Only the row of a client has a lane.
+ * @typedef {{kind: string, name: string, faults: Fault[], lane?: number, y: number, height: number}} Row
+ */
+
+/**
+ * Returns the rows for some network faults, each placed in the first row that is free at its time.
+ * @param {string} name
+ * @param {Fault[]} faults
+ */
 function rowsOfLinks(name, faults) {
+  /** @type {Fault[][]} */
   const rows = [];
   faults.forEach((fault) => {
     const row = rows.find((one) => (one[one.length - 1].to ?? Infinity) <= fault.from);
@@ -36,15 +46,15 @@ const lanes = Array.from({length: run.lanes}, (_, i) => i).sort((a, b) => {
 
 const clientRow = lanes.length > 30 ? 9 : 14;
 
-/** All rows from top to bottom, each with its height and its name. */
-const rows = [
+/** All rows from top to bottom, each with its height and its name. The block below sets `y`. */
+const rows = /** @type {Row[]} */ ([
   ...linkRows,
   ...run.nodes.map((name) => ({kind: 'node', name, height: NODE_ROW,
     faults: run.faults.filter((fault) => fault.nodes.includes(name))})),
   ...(run.losses ? [{kind: 'writes', name: 'writes', faults: [], height: WRITES_ROW}] : []),
   ...lanes.map((lane) => ({kind: 'client', lane, faults: [], height: clientRow,
     name: 'client ' + lane + (run.clientsAt.length && run.lanes % run.clientsAt.length === 0 ? ' ' + nodeOf(lane) : '')})),
-];
+]);
 {
   let y = AXIS;
   rows.forEach((row) => {
@@ -56,22 +66,36 @@ const rows = [
 
 /** The width of the column of names, which grows with the names of services. */
 const NAMES = Math.min(240, Math.max(92, ...rows.map((row) => 8 + 7 * row.name.length)));
-const rowOfLane = new Map(rows.filter((row) => row.kind === 'client').map((row) => [row.lane, row]));
+const clientRows = new Map(rows.filter((row) => row.kind === 'client').map((row) => [row.lane, row]));
+
+/**
+ * Returns the row of a client lane. Every lane has one.
+ * @param {number} lane
+ */
+function rowOfLane(lane) {
+  return /** @type {Row} */ (clientRows.get(lane));
+}
 
 /** The width at the last draw, cached because querying the browser for each mark is slow. */
 let canvasWidth = canvas.clientWidth;
 
-/** @return {number} */
+/** @returns {number} */
 function plotWidth() {
   return canvasWidth - NAMES;
 }
 
-/** Converts a time to an x coordinate. */
+/**
+ * Converts a time to an x coordinate.
+ * @param {number} time
+ */
 function xOf(time) {
   return NAMES + (time - view.from) / (view.to - view.from) * plotWidth();
 }
 
-/** Converts an x coordinate to a time. */
+/**
+ * Converts an x coordinate to a time.
+ * @param {number} x
+ */
 function timeAt(x) {
   return view.from + (x - NAMES) / plotWidth() * (view.to - view.from);
 }
@@ -104,7 +128,10 @@ function drawTimeline() {
   drawAxis();
 }
 
-/** Shades the fault windows in the background. */
+/**
+ * Shades the fault windows in the background.
+ * @param {number} height
+ */
 function drawBands(height) {
   pen.fillStyle = colour('fault');
   run.faults.filter((fault) => fault.bit).forEach((fault) => {
@@ -151,6 +178,13 @@ function drawFaults() {
   }
 }
 
+/**
+ * @param {string} text
+ * @param {number} x
+ * @param {number} y
+ * @param {number} room
+ * @param {string} shade
+ */
 function clipped(text, x, y, room, shade) {
   const letters = Math.floor(room / 6.7);
   if (letters < 2) return;
@@ -168,6 +202,7 @@ function drawLogs() {
   }
 }
 
+/** @param {number} height */
 function drawCross(height) {
   if (pointer.x < NAMES) return;
   pen.fillStyle = colour('text');
@@ -200,20 +235,28 @@ function drawAxis() {
   }
 }
 
-/** Returns the operation at a position, or the shortest if there are several. */
+/**
+ * Returns the operation at a position, or the shortest if there are several.
+ * @param {number} x
+ * @param {number} y
+ */
 function operationAt(x, y) {
   const time = timeAt(x);
   const slack = (view.to - view.from) / plotWidth() * 3;
   let best = -1;
   for (const op of operations) {
     if (op.begin - slack > time) break;
-    const row = rowOfLane.get(op.lane);
+    const row = rowOfLane(op.lane);
     if (y < row.y || y > row.y + row.height || op.end + slack < time) continue;
     if (best < 0 || op.end - op.begin < operations[best].end - operations[best].begin) best = op.n;
   }
   return best;
 }
 
+/**
+ * @param {number} x
+ * @param {number} y
+ */
 function titleAt(x, y) {
   const row = rows.find((one) => y >= one.y && y < one.y + one.height);
   const time = timeAt(x);
@@ -226,14 +269,15 @@ function titleAt(x, y) {
 
 /** Handles mouse, wheel, touch and keyboard input. */
 function listenToTimeline() {
+  /** @type {Map<number, number>} */
   const fingers = new Map();
   let moved = false;
-  on(canvas, 'pointerdown', /** @param {!PointerEvent} event */ (event) => {
+  on(canvas, 'pointerdown', (event) => {
     fingers.set(event.pointerId, event.offsetX);
     moved = false;
     canvas.setPointerCapture(event.pointerId);
   });
-  on(canvas, 'pointermove', /** @param {!PointerEvent} event */ (event) => {
+  on(canvas, 'pointermove', (event) => {
     const before = fingers.get(event.pointerId);
     pointer.x = event.offsetX;
     pointer.y = event.offsetY;
@@ -244,6 +288,11 @@ function listenToTimeline() {
     canvas.title = fingers.size ? '' : titleAt(event.offsetX, event.offsetY);
     redraw();
   });
+  /**
+   * @param {number} id
+   * @param {number} before
+   * @param {number} now
+   */
   const move = (id, before, now) => {
     const other = [...fingers].find((finger) => finger[0] !== id);
     if (other) {
@@ -255,7 +304,7 @@ function listenToTimeline() {
     }
     fingers.set(id, now);
   };
-  /** @param {!PointerEvent} event */
+  /** @param {PointerEvent} event */
   const up = (event) => {
     fingers.delete(event.pointerId);
     if (event.type === 'pointerup' && !moved) select(operationAt(event.offsetX, event.offsetY));
@@ -266,7 +315,7 @@ function listenToTimeline() {
     pointer.x = -1;
     redraw();
   });
-  on(canvas, 'wheel', /** @param {!WheelEvent} event */ (event) => {
+  on(canvas, 'wheel', (event) => {
     event.preventDefault();
     const length = view.to - view.from;
     if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
@@ -277,9 +326,10 @@ function listenToTimeline() {
     }
   }, {passive: false});
   on(canvas, 'dblclick', () => show(0, run.end));
-  on(canvas, 'keydown', /** @param {!KeyboardEvent} event */ (event) => {
+  on(canvas, 'keydown', (event) => {
     const length = view.to - view.from;
     const middle = view.from + length / 2;
+    /** @type {Record<string, () => void>} */
     const keys = {
       'ArrowLeft': () => show(view.from - length / 8, view.to - length / 8),
       'ArrowRight': () => show(view.from + length / 8, view.to + length / 8),

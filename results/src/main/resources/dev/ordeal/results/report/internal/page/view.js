@@ -3,7 +3,7 @@ const view = {
   from: 0,
   to: Math.max(run.end, 1),
   selected: -1,
-  /** @type {!Array<function()>} */
+  /** @type {(() => void)[]} */
   watchers: [],
 };
 
@@ -65,15 +65,15 @@ function remember() {
   if (op) parts.push('op=' + op.at);
   try {
     history.replaceState(null, '', '#' + parts.join('&'));
-  } catch (refused) {
+  } catch {
     // Some browsers forbid this for file URLs. The report works without it.
   }
 }
 
 /**
  * Returns the position of the operation at which to start reading an anomaly, or -1.
- * @param {!Anomaly} anomaly
- * @return {number}
+ * @param {Anomaly} anomaly
+ * @returns {number}
  */
 function focusOf(anomaly) {
   if (anomaly.origin) return anomaly.origin.at;

@@ -13,7 +13,7 @@ const AFTERMATH = 5000000;
 /**
  * Draws the witness of an anomaly. Events are ordered from left to right but not drawn to scale,
  * so that operations of milliseconds stay visible next to those of seconds.
- * @param {!Anomaly} anomaly
+ * @param {Anomaly} anomaly
  */
 function drawViolation(anomaly) {
   const bars = anomaly.bars;
@@ -65,8 +65,8 @@ function drawViolation(anomaly) {
 
 /**
  * Returns the most relevant faults: the suspected ones, and the latest of the others.
- * @param {!Array<!Fault>} faults
- * @param {!Anomaly} anomaly
+ * @param {Fault[]} faults
+ * @param {Anomaly} anomaly
  */
 function nearest(faults, anomaly) {
   const met = blamed(anomaly);
@@ -76,14 +76,14 @@ function nearest(faults, anomaly) {
 
 /**
  * Returns the faults that may have lost the data, and those that overlapped an operation.
- * @param {!Anomaly} anomaly
+ * @param {Anomaly} anomaly
  */
 function blamed(anomaly) {
   const met = metBy(anomaly.bars);
   return run.faults.filter((fault) => anomaly.suspects.includes(fault.from) || met.includes(fault));
 }
 
-/** @param {!Array<!Bar>} bars */
+/** @param {Bar[]} bars */
 function metBy(bars) {
   return run.faults.filter((fault) => fault.bit && bars.some((bar) =>
     fault.from <= (bar.to ?? Infinity) && (fault.to ?? Infinity) >= bar.from)).slice(0, MOST_MET);
@@ -92,7 +92,7 @@ function metBy(bars) {
 /**
  * Returns the few log lines that are nearest to the origin of an anomaly, or else to its violation.
  * Stack frames, phase timings and metrics are used only if there are no other lines.
- * @param {!Anomaly} anomaly
+ * @param {Anomaly} anomaly
  */
 function said(anomaly) {
   const bars = anomaly.bars;
@@ -111,24 +111,27 @@ function said(anomaly) {
 
 /**
  * Returns the times that get their own x coordinate.
- * @param {!Array<!Bar>} bars
- * @param {!Array<!Fault>} faults
+ * @param {Bar[]} bars
+ * @param {Fault[]} faults
  * @param {number} first
  * @param {number} last
  */
 function eventTimes(bars, faults, first, last) {
-  const inside = faults.flatMap((f) => [f.from, f.to]).filter((t) => t !== null && t > first && t < last);
+  const inside = faults.flatMap((f) => [f.from, f.to]).filter((t) => t !== null).filter((t) => t > first && t < last);
   const all = bars.flatMap((bar) => [bar.from, bar.to ?? bar.from]).concat(inside);
   return [...new Set(all)].sort((a, b) => a - b);
 }
 
 /**
  * Assigns an x coordinate to each time, leaving enough room for the labels.
- * @param {!Array<number>} times
- * @param {!Array<!Bar>} bars
+ * @param {number[]} times
+ * @param {Bar[]} bars
+ * @returns {(time: number) => number}
  */
 function places(times, bars) {
+  /** @type {Map<number, number>} */
   const least = new Map();
+  /** @type {Map<number, number>} */
   const x = new Map();
   let at = LEFT;
   for (const time of times) {
@@ -146,12 +149,19 @@ function places(times, bars) {
   return (time) => x.get(time) ?? LEFT;
 }
 
-/** @param {!Bar} bar */
+/** @param {Bar} bar */
 function label(bar) {
   return words({f: bar.f, input: bar.input, output: bar.output ?? '', how: bar.end ?? 'info'});
 }
 
-/** @param {!Fault} fault */
+/**
+ * @param {Fault} fault
+ * @param {(time: number) => number} place
+ * @param {number} first
+ * @param {number} last
+ * @param {number} width
+ * @param {number} height
+ */
 function band(fault, place, first, last, width, height) {
   const from = fault.from > first ? place(fault.from) : NAMED;
   const to = fault.to !== null && fault.to < last ? place(fault.to) : width;
@@ -165,6 +175,11 @@ function band(fault, place, first, last, width, height) {
   ];
 }
 
+/**
+ * @param {string} name
+ * @param {number} i
+ * @param {number} width
+ */
 function lane(name, i, width) {
   const y = TOP + i * LANE + 30;
   return [
@@ -173,7 +188,13 @@ function lane(name, i, width) {
   ];
 }
 
-/** @param {!Bar} bar */
+/**
+ * @param {Bar} bar
+ * @param {number} i
+ * @param {(time: number) => number} place
+ * @param {number} width
+ * @param {Anomaly} anomaly
+ */
 function barOf(bar, i, place, width, anomaly) {
   const x = place(bar.from);
   const y = TOP + i * LANE + 20;
@@ -186,7 +207,7 @@ function barOf(bar, i, place, width, anomaly) {
     svg('title', {}, label(bar) + (bar.breaks ? '\n' + anomaly.name + ': ' + anomaly.because : '')));
   const choose = () => select(operations.findIndex((op) => op.at === bar.at));
   on(group, 'click', choose);
-  on(group, 'keydown', /** @param {!KeyboardEvent} event */ (event) => {
+  on(group, 'keydown', (event) => {
     if (event.key === 'Enter') choose();
   });
   return group;
@@ -194,12 +215,13 @@ function barOf(bar, i, place, width, anomaly) {
 
 /**
  * Highlights the operations of the processes that a sentence names, while it is hovered.
- * @param {!Element} sentence
+ * @param {Element} sentence
  */
 function lights(sentence) {
   const named = (sentence.textContent.match(/\bp\d+\b/g) ?? []).map((name) => name.slice(1));
+  /** @param {boolean} on */
   const light = (on) => document.querySelectorAll('#picture g').forEach((group) =>
-    group.classList.toggle('lit', on && named.includes(group.getAttribute('data-process'))));
+    group.classList.toggle('lit', on && named.includes(group.getAttribute('data-process') ?? '')));
   on(sentence, 'pointerenter', () => light(true));
   on(sentence, 'pointerleave', () => light(false));
   return sentence;

@@ -1,9 +1,9 @@
 package dev.ordeal.history.formats.internal.mapping;
 
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.formats.ImportOptions.Order;
 import dev.ordeal.history.formats.internal.syntax.EdnPrinter;
 import dev.ordeal.history.formats.internal.syntax.Timestamps;
+import dev.ordeal.history.internal.Notation;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.Comparator;

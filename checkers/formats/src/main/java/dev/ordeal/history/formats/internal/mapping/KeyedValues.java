@@ -1,10 +1,10 @@
 package dev.ordeal.history.formats.internal.mapping;
 
-import dev.ordeal.history.internal.ArenaWriter;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.PlainData;
 import dev.ordeal.history.formats.internal.syntax.Tape;
+import dev.ordeal.history.internal.ArenaWriter;
 import java.util.HashSet;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package dev.ordeal.history.formats.internal.mapping;
 
 import dev.ordeal.history.MalformedHistoryException;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.ImportOptions.Order;
+import dev.ordeal.history.internal.Notation;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -1,9 +1,9 @@
 package dev.ordeal.history.formats.internal.mapping;
 
-import dev.ordeal.history.internal.ArenaWriter;
 import dev.ordeal.history.FailureCause;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.Op;
+import dev.ordeal.history.internal.ArenaWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.ordeal.history.formats.internal.readers;
 
-import dev.ordeal.history.internal.ArenaWriter;
-import dev.ordeal.history.internal.Notation;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.formats.internal.mapping.Clients;
 import dev.ordeal.history.formats.internal.mapping.Importer;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;
 import dev.ordeal.history.formats.internal.syntax.Lines;
+import dev.ordeal.history.internal.ArenaWriter;
+import dev.ordeal.history.internal.Notation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package dev.ordeal.history.formats.internal.readers;
 
-import dev.ordeal.history.internal.Delta;
 import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.formats.internal.mapping.Meaning;
 import dev.ordeal.history.formats.internal.mapping.RecordedOp;
@@ -9,6 +8,7 @@ import dev.ordeal.history.formats.internal.syntax.EdnReader;
 import dev.ordeal.history.formats.internal.syntax.EdnReader.Dialect;
 import dev.ordeal.history.formats.internal.syntax.Tape;
 import dev.ordeal.history.formats.internal.syntax.Template;
+import dev.ordeal.history.internal.Delta;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.LinkedHashMap;

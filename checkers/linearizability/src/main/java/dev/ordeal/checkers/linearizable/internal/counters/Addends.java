@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.linearizable.internal.counters;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.FlowSubsets;
 import dev.ordeal.checkers.internal.FlowSubsets.Move;
 import dev.ordeal.checkers.internal.Subsets;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

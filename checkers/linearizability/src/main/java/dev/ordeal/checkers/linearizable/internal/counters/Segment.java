@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.linearizable.internal.counters;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.linearizable.internal.problem.Intervals;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.ArrayDeque;

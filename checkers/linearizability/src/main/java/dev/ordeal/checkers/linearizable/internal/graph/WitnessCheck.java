@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.linearizable.internal.graph;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.To;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Edge;
 import dev.ordeal.checkers.linearizable.internal.graph.LinkedGraph.Vertex;
 import dev.ordeal.history.History;

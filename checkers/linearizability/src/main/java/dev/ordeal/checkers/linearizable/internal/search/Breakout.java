@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.linearizable.internal.search;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.linearizable.internal.search;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.linearizable.internal.algorithm.Decision.Ordered;
 import dev.ordeal.checkers.linearizable.internal.problem.Keys;
 import dev.ordeal.checkers.linearizable.internal.problem.Problem;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.bank;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.FlowSubsets;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.transactions.internal.Certainty;
 import dev.ordeal.checkers.transactions.internal.Txn;
 import dev.ordeal.history.History;

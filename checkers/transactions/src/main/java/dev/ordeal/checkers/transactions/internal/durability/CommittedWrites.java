@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.durability;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.EndPhase;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.events.FinalHeal;
 import dev.ordeal.checkers.transactions.internal.isolation.Rule;
 import dev.ordeal.history.History;

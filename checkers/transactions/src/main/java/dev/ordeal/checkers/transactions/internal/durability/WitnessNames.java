@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.transactions.internal.durability;
 
 import dev.ordeal.checkers.Anomaly;
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Verdict;
+import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.finalstate.OtherNames;
 import dev.ordeal.checkers.transactions.internal.Crashes;
 import dev.ordeal.checkers.transactions.internal.Witness;

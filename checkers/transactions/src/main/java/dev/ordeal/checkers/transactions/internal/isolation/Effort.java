@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.Deadline;
+import dev.ordeal.checkers.internal.budget.Budget;
 
 /**
  * The amounts of work, in the units of {@link Budget}, that deciding one isolation level may take.

@@ -1,9 +1,9 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
 import dev.ordeal.checkers.Anomaly;
+import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.budget.Budget.Limit;
-import dev.ordeal.checkers.Cycle;
 import dev.ordeal.checkers.transactions.internal.Witness;
 import dev.ordeal.history.History;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.Digraph;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

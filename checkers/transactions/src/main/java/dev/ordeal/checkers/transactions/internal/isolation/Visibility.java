@@ -1,8 +1,8 @@
 package dev.ordeal.checkers.transactions.internal.isolation;
 
-import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.internal.Digraph;
 import dev.ordeal.checkers.internal.StrongComponents;
+import dev.ordeal.checkers.internal.budget.Budget;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 

@@ -7,14 +7,12 @@ import dev.ordeal.testing.PropertyTests;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that {@link Levels} agrees with an enumeration of all commit orders on small random
  * histories.
  */
-@Tag("property")
 class LevelsDifferentialTest {
   private static final int SEEDS = PropertyTests.cases(200);
   private static final int TRANSACTIONS = 5;

@@ -8,14 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that {@link SatSolver} finds a satisfying assignment if and only if one exists, and that it
  * prefers to keep the variables with a higher priority true.
  */
-@Tag("property")
 class SatSolverTest {
   private static final int SEEDS = PropertyTests.cases(500);
   private static final int SIZE = 8;

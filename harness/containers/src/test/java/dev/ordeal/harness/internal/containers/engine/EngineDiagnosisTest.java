@@ -2,7 +2,6 @@ package dev.ordeal.harness.internal.containers.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.testing.UnixSockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -76,7 +75,6 @@ public class EngineDiagnosisTest {
 
   @Test
   void a_socket_file_without_a_listener_is_named() throws IOException {
-    UnixSockets.assumeSupported();
     var socket = Files.createFile(folder.resolve("docker.sock"));
     var text = of(Map.of(), List.of(socket)).explain(FAILURE);
     assertThat(text).startsWith("The socket " + socket).contains("has no engine listening on it");
@@ -85,7 +83,6 @@ public class EngineDiagnosisTest {
 
   @Test
   void a_wrong_socket_in_the_environment_is_named_before_another_engine_is_taken() {
-    UnixSockets.assumeSupported();
     var host = EngineDiagnosis.address(folder.resolve("nowhere.sock"));
     var text = of(host).wrongChoice().orElseThrow();
     assertThat(text).startsWith("DOCKER_HOST=" + host + " names a socket that does not exist");

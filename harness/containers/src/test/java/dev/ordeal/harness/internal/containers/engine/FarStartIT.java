@@ -15,7 +15,6 @@ import org.testcontainers.images.builder.Transferable;
 /** Otherwise only the tests of a swarm would use these internals of Testcontainers. */
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class FarStartIT {
   @Test
   void a_container_is_configured_and_known_to_its_object() {

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 /** Pulls from a slow registry on loopback, which requires an engine on this machine. */
 @Tag("long")
 @NeedsEngine
-@Tag("engine")
 class SlowPullIT {
   private final List<String> reports = new ArrayList<>();
 

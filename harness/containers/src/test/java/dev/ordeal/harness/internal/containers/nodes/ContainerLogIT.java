@@ -26,7 +26,6 @@ import org.testcontainers.images.builder.ImageFromDockerfile;
 
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "copies this machine's perl into an image")
 class ContainerLogIT {
   /** Prints without a flush, and then listens on the port. */

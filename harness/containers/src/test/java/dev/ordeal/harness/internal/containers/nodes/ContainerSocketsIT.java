@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "copies this machine's cat into the containers")
 class ContainerSocketsIT {
   @TempDir private Path folder;
@@ -87,7 +86,15 @@ class ContainerSocketsIT {
     var peers = new TreeMap<>(place.peers());
     peers.replace("n1", new HostPort("n1", place.listen().port()));
     return TestNodeCommand.withClass(
-        new NodePlace(place.name(), place.listen(), peers, place.data(), new TreeMap<>(), List.of(), List.of(), Optional.empty()));
+        new NodePlace(
+            place.name(),
+            place.listen(),
+            peers,
+            place.data(),
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            Optional.empty()));
   }
 
   /** Copies cat into the only folder on the PATH of a JavaImage. */

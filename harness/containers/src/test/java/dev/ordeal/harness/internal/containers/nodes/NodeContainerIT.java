@@ -20,7 +20,6 @@ import org.testcontainers.containers.GenericContainer;
 
 @NeedsEngine
 @Tag("ci")
-@Tag("engine")
 class NodeContainerIT {
   @TempDir private Path folder;
 

@@ -10,9 +10,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * The capability of a cluster whose backend defines custom faults.
- */
+/** The capability of a cluster whose backend defines custom faults. */
 public record CustomFaults(SortedMap<String, CustomFault> byName) {
   /** Returns the definitions that a cluster has, by name. */
   public static SortedMap<String, CustomFault> of(Cluster cluster) {

@@ -13,15 +13,11 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BiConsumer;
 
-/**
- * Records the links that custom faults disturb, on any backend. Thread-safe.
- */
+/** Records the links that custom faults disturb, on any backend. Thread-safe. */
 public final class CustomLinks {
   private final Set<Link> disturbed = new CopyOnWriteArraySet<>();
 
-  /**
-   * A nemesis that names the links of its built-in faults, and watches its custom faults.
-   */
+  /** A nemesis that names the links of its built-in faults, and watches its custom faults. */
   public interface Aware {}
 
   CustomLinks() {}

@@ -3,9 +3,7 @@ package dev.ordeal.harness.cluster.internal.capabilities;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/**
- * Formats the message for a node that died unexpectedly, including the end of its log.
- */
+/** Formats the message for a node that died unexpectedly, including the end of its log. */
 public final class LastWords {
   /** The number of lines to read from the end of a log. */
   public static final int TAIL_LINES = 100;

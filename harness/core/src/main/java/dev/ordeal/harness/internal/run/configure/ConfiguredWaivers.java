@@ -1,10 +1,8 @@
 package dev.ordeal.harness.internal.run.configure;
 
-import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.judge.Waivers;
 import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** The waivers of {@code -Dordeal.waive}, for findings that depend on the machine. */

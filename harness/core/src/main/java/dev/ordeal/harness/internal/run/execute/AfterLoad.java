@@ -43,6 +43,7 @@ record AfterLoad(Generator windDown, FinalPhase phase) implements Generator {
         context.free().clients(),
         context.seed(),
         context.disturbed(),
-        Optional.of(phase), Load.UNCHANGED);
+        Optional.of(phase),
+        Load.UNCHANGED);
   }
 }

@@ -172,7 +172,8 @@ final class FinalDeadline {
         polling(context.free()),
         context.seed(),
         context.disturbed(),
-        Optional.of(new FinalPhase(history, window.deadline())), Load.UNCHANGED);
+        Optional.of(new FinalPhase(history, window.deadline())),
+        Load.UNCHANGED);
   }
 
   private ProcessSet polling(ProcessSet all) {

@@ -8,10 +8,10 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.Roles;
 import dev.ordeal.harness.cluster.Services;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.internal.interpreter.Interpreter;
 import dev.ordeal.harness.internal.run.configure.ListSession;
 import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.supervision.ClientTimeout;
-import dev.ordeal.harness.internal.interpreter.Interpreter;
 import java.util.List;
 
 /** Runs the final phase, and repeats it after each release that may have changed its result. */

@@ -2,8 +2,8 @@ package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.harness.internal.StandardStreams;
 import dev.ordeal.harness.internal.Terminal;
-import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.harness.internal.interpreter.Progress;
+import dev.ordeal.harness.internal.run.configure.TrialSettings;
 import dev.ordeal.results.internal.environment.Daemons;
 import dev.ordeal.results.internal.environment.Tty;
 import java.io.PrintStream;

@@ -42,7 +42,8 @@ final class ReadsUnderFault {
         context.free(),
         context.seed(),
         context.disturbed(),
-        Optional.of(phase), Load.UNCHANGED);
+        Optional.of(phase),
+        Load.UNCHANGED);
   }
 
   /** Returns the next read, with {@code rest} to follow it, or empty once the reads have ended. */

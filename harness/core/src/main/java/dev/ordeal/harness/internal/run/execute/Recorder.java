@@ -2,8 +2,8 @@ package dev.ordeal.harness.internal.run.execute;
 
 import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.vocabulary.LiveReader;
-import dev.ordeal.harness.internal.phases.CannotDecide;
 import dev.ordeal.harness.internal.interpreter.OpLog;
+import dev.ordeal.harness.internal.phases.CannotDecide;
 import dev.ordeal.history.HistoryBuilder;
 import dev.ordeal.history.Op;
 import dev.ordeal.results.Journal;

@@ -282,7 +282,13 @@ final class StepGate implements Generator {
 
   private static Context freeing(ProcessSet free, Context context) {
     return new Context(
-        context.time(), context.processes(), free, context.seed(), context.disturbed(), Optional.empty(), Load.UNCHANGED);
+        context.time(),
+        context.processes(),
+        free,
+        context.seed(),
+        context.disturbed(),
+        Optional.empty(),
+        Load.UNCHANGED);
   }
 
   @Override

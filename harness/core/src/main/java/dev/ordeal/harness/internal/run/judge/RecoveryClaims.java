@@ -1,7 +1,5 @@
 package dev.ordeal.harness.internal.run.judge;
 
-import dev.ordeal.checkers.internal.recovery.Availability;
-import dev.ordeal.checkers.internal.recovery.Availability.Spell;
 import dev.ordeal.checkers.Evidence.Span;
 import dev.ordeal.checkers.Recovery;
 import dev.ordeal.checkers.Recovery.Comeback;
@@ -9,6 +7,8 @@ import dev.ordeal.checkers.Recovery.Healed;
 import dev.ordeal.checkers.Recovery.Load;
 import dev.ordeal.checkers.Recovery.Outage;
 import dev.ordeal.checkers.Recovery.Wait;
+import dev.ordeal.checkers.internal.recovery.Availability;
+import dev.ordeal.checkers.internal.recovery.Availability.Spell;
 import dev.ordeal.harness.InconclusiveError;
 import dev.ordeal.harness.RecoveryError;
 import dev.ordeal.history.History;

@@ -75,7 +75,8 @@ public final class Describe {
         options(settings),
         Source.COMMIT,
         Environment.here(),
-        settings.again(), Optional.empty());
+        settings.again(),
+        Optional.empty());
   }
 
   private static Map<String, String> options(TrialSettings settings) {

@@ -1,11 +1,11 @@
 package dev.ordeal.harness.cluster.processes.internal;
 
 import dev.ordeal.harness.cluster.HostPort;
-import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Pressure.Pressed;
 import dev.ordeal.harness.cluster.Processes.Ending;
 import dev.ordeal.harness.cluster.SetupFailure;
+import dev.ordeal.harness.cluster.internal.capabilities.LastWords;
 import dev.ordeal.harness.internal.Command;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.debug.Debugging;

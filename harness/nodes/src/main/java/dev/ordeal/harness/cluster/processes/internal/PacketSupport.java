@@ -8,9 +8,7 @@ import dev.ordeal.results.internal.environment.Setting;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Decides how a platform can give child processes their own addresses, and explains why not.
- */
+/** Decides how a platform can give child processes their own addresses, and explains why not. */
 public final class PacketSupport {
   /** The system property that selects a user namespace even for root. */
   public static final String USER_NAMESPACE = Setting.PACKETS_USERNS.property();

@@ -15,9 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Runs the nodes of a service as child processes.
- */
+/** Runs the nodes of a service as child processes. */
 public final class ProcessRunner implements Runner {
   private ProcessRunner() {}
 

@@ -52,7 +52,11 @@ public final class Kernel {
     // The JVM's own log would go to the standard output, between the replies.
     var builder =
         HelperJvm.with(
-                List.of(Libc.class), KernelMain.class, "--enable-native-access=ALL-UNNAMED", "-Xmx256m", "-Xlog:disable")
+                List.of(Libc.class),
+                KernelMain.class,
+                "--enable-native-access=ALL-UNNAMED",
+                "-Xmx256m",
+                "-Xlog:disable")
             .process(List.of(), List.of())
             .redirectError(Redirect.DISCARD);
     process = builder.start();

@@ -36,7 +36,15 @@ class DataInitializerTest {
 
   private static void create(int code, Path folder, String node, boolean mayCopy) {
     var place =
-        new NodePlace(node, new HostPort("127.0.0.1", 1), new TreeMap<>(), folder.toString(), new TreeMap<>(), List.of(), List.of(), Optional.empty());
+        new NodePlace(
+            node,
+            new HostPort("127.0.0.1", 1),
+            new TreeMap<>(),
+            folder.toString(),
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            Optional.empty());
     var command = HelperJvm.alone(Program.class).process(List.of(), List.of("" + code)).command();
     new DataInitializer(place, Map.of(), folder.resolve("log"), mayCopy, !mayCopy)
         .create("db", command);

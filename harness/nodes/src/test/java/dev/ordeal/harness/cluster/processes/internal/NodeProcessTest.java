@@ -116,7 +116,15 @@ class NodeProcessTest {
 
   private void run(String script) throws Exception {
     var place =
-        new NodePlace("n1", new HostPort("127.0.0.1", 1), new TreeMap<>(), folder.toString(), new TreeMap<>(), List.of(), List.of(), Optional.empty());
+        new NodePlace(
+            "n1",
+            new HostPort("127.0.0.1", 1),
+            new TreeMap<>(),
+            folder.toString(),
+            new TreeMap<>(),
+            List.of(),
+            List.of(),
+            Optional.empty());
     process.spawn(place, List.of("/bin/sh", "-c", script), Map.of());
     var log = folder.resolve("n1.log");
     Awaitility.await()

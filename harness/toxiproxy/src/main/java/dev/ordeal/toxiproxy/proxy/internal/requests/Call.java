@@ -1,7 +1,6 @@
 package dev.ordeal.toxiproxy.proxy.internal.requests;
 
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A request, without its values.
