@@ -83,7 +83,19 @@
     <uplot.version>1.6.30</uplot.version>
     <wiremock.version>3.13.3</wiremock.version>
 
-    <errorprone></errorprone>
+    <!-- Error Prone's warnings fail the lint, except for these, which are matters of style or flag deliberate code. -->
+    <errorprone>
+      -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF
+      -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:BadInstanceof:OFF -Xep:ByteBufferBackingArray:OFF
+      -Xep:CanonicalDuration:OFF -Xep:DefaultCharset:OFF -Xep:DistinctVarargsChecker:OFF -Xep:DoNotCallSuggester:OFF
+      -Xep:EnumOrdinal:OFF -Xep:ExposedPrivateType:OFF -Xep:IdentityHashMapUsage:OFF -Xep:IfChainToSwitch:OFF
+      -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF -Xep:InvalidBlockTag:OFF -Xep:InvalidParam:OFF
+      -Xep:JdkObsolete:OFF -Xep:LoopOverCharArray:OFF -Xep:MissingSummary:OFF -Xep:MixedMutabilityReturnType:OFF
+      -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:ReferenceEquality:OFF
+      -Xep:SameNameButDifferent:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StaticAssignmentOfThrowable:OFF
+      -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF -Xep:UnnecessaryLambda:OFF
+      -Xep:UnnecessaryMethodReference:OFF
+    </errorprone>
 
     <!-- -DskipTests skips all tests; -DskipUnitTests goes straight to the trials. -->
     <skipTests>false</skipTests>
@@ -706,7 +718,7 @@
                     <arg>-Werror</arg>
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone}</arg>
+                    <arg>-Xplugin:ErrorProne ${errorprone} -Xep:NullAway:OFF -XepOpt:NullAway:OnlyNullMarked=true</arg>
                   </compilerArgs>
                 </configuration>
               </execution>

@@ -29,11 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** No mistake in a model or a checker passes a broken system, or fails a correct one. */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class CheckerMistakesTest {
   private static final Checker BLIND = Store.model((last, _) -> Step.to(last));
 

@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** No mistake in a generator or a handler passes a broken system. */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class LoadMistakesTest {
   private static final Generator ONE_READ = Generators.once(Op.invoke("read", 0, null));
 

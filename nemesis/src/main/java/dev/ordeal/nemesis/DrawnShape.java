@@ -11,22 +11,6 @@ import java.util.random.RandomGenerator;
  * would then initialise the other, and the constants could be null.
  */
 record DrawnShape(ShapePattern pattern) implements Shape {
-  /** Returns the constants of {@link Shape}. */
-  static List<Shape> all() {
-    return List.of(
-        ISOLATE_ONE,
-        ISOLATE_MACHINE,
-        EVERYBODY,
-        MINORITY_THIRD,
-        RING_CUTS,
-        ONE_PAIR,
-        CLIENTS,
-        HALVES,
-        RANDOM_HALVES,
-        MAJORITIES_RING,
-        BRIDGE,
-        ONE_WAY);
-  }
 
   @Override
   public Grudge grudge(List<String> nodes, RandomGenerator random) {

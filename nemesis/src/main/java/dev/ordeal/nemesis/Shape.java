@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  * nodes, or between a node and the clients. A shape is immutable, prints as {@linkplain #word text}
  * such as {@code halves}, and can be {@linkplain #of parsed} from that text.
  */
+@SuppressWarnings("ClassInitializationDeadlock") // Other classes initialize Shape before a subtype.
 public sealed interface Shape permits DrawnShape, PairShape, LinkShape, ApartShape, CompoundShape {
   /** Separates one node from all others. The node is chosen at random for each injection. */
   Shape ISOLATE_ONE = new DrawnShape(ShapePattern.ISOLATE_ONE);

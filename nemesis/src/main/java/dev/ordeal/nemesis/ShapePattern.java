@@ -27,7 +27,7 @@ enum ShapePattern {
     }
   },
   ISOLATE_MACHINE {
-    /**
+    /*
      * Selects no links. Isolating a machine requires knowing which nodes run on it, and node names
      * alone do not show that.
      */

@@ -26,7 +26,7 @@ final class SharedMachine {
     var machines = require(cluster);
     if (machines.nodes().size() < 2) {
       throw new SetupFailure(
-          ("isolate-machine requires at least two machines, but all nodes run on one (%s)")
+          "isolate-machine requires at least two machines, but all nodes run on one (%s)"
               .formatted(machines.words()));
     }
   }

@@ -167,7 +167,7 @@ public sealed interface Trigger {
      */
     public OnLog {
       requireFixed(nodes, "log lines");
-      var unused = Pattern.compile(pattern);
+      var _ = Pattern.compile(pattern);
     }
 
     @Override

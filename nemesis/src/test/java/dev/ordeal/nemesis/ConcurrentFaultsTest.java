@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * tests delay a restart until an event appears in the history, so they do not depend on timing.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class ConcurrentFaultsTest {
   private static final Fault CUT = partition(Shape.CLIENTS, Cut.REFUSE).withoutTraffic();
 

@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a custom fault is scheduled, confirmed, replayed and shrunk as a built-in one is. */
+@Tag("ci")
 class CustomFaultsTest {
   private static final CustomFault UNPLUG =
       CustomFault.of(
@@ -251,7 +252,6 @@ class CustomFaultsTest {
   }
 
   @Test
-  @Tag("ci")
   void a_run_with_it_is_shrunk() {
     var run =
         trial(

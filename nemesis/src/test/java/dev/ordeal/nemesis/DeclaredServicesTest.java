@@ -16,11 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the default plan tests what a service declares, or says that it does not. */
+@Tag("ci")
 class DeclaredServicesTest {
   @TempDir private Path folder;
   private final List<String> leftOut = new ArrayList<>();

@@ -27,12 +27,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests {@link Plan#everything}, the plan of all faults that a correct system should tolerate. */
+@Tag("ci")
 class EverythingTest {
   private static final Fault SLOW_SYNC = Fault.slowSync(Targets.all(), Duration.ofMillis(10));
 

@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.internal.injection.ValueType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the parsing of fault parameters: every value that parses must also print and run, and an
  * invalid value is rejected with its position.
  */
+@Tag("ci")
 class FaultValuesTest extends SimulatedFaults {
   /** Values to try for every parameter, whatever its type. */
   private static final List<String> SPELLINGS =

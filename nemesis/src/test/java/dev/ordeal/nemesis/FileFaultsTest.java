@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the faults that damage files, their experiments, and the verdicts on damaged nodes. */
 @Timeout(180)
+@Tag("ci")
 class FileFaultsTest {
   private static final Targets N2 = Targets.named("n2");
 

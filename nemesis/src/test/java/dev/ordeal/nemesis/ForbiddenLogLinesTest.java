@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the verdict on the log lines that a trial forbids. */
 @Timeout(180)
+@Tag("ci")
 class ForbiddenLogLinesTest {
   private static final String ANOMALY = "forbidden-log-line";
 

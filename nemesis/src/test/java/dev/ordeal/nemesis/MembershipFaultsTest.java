@@ -34,6 +34,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests the membership faults (leave, join and replace) on three simulated nodes, on which a
  * membership change takes 50 ms.
  */
+@Tag("ci")
 class MembershipFaultsTest {
   @TempDir private Path folder;
   private FakeMembership fakeMembership;
@@ -75,7 +77,7 @@ class MembershipFaultsTest {
 
     private void change(Runnable change) {
       if (!ignoresChanges) {
-        var unused = hosts.get("n1").after(ofMillis(50), change);
+        var _ = hosts.get("n1").after(ofMillis(50), change);
       }
     }
 

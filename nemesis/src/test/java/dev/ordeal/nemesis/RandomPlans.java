@@ -51,7 +51,7 @@ final class RandomPlans {
   Plan plan(int depth) {
     List<Supplier<Plan>> kinds =
         List.of(
-            () -> cycle(depth),
+            this::cycle,
             () -> new Swizzle(ofNodes(), time(), time(), time(), bound()),
             this::script,
             this::timeline,
@@ -61,7 +61,7 @@ final class RandomPlans {
             () -> Plan.turnover(time()).without(fault()),
             () -> Plan.shifts(time()).without(fault()),
             () -> Plan.dependenciesOf("a" + word()).exempting("db").without(ofConnections()),
-            () -> cycle(depth),
+            this::cycle,
             () -> new Together(plans(depth)),
             () -> new Sequence(plans(depth)),
             () -> new Phases(phases(depth)),
@@ -123,7 +123,7 @@ final class RandomPlans {
     return phases;
   }
 
-  private Cycle cycle(int depth) {
+  private Cycle cycle() {
     return new Cycle(choice(), rhythm());
   }
 

@@ -22,12 +22,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests node roles and machines: which nodes clients connect to, and which nodes faults target. */
+@Tag("ci")
 class RolesTest {
   @TempDir private Path store;
   private final Set<String> contacted = new ConcurrentSkipListSet<>();

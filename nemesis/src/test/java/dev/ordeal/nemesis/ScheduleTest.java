@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests when plans inject and heal their faults, in complete trials in virtual time. */
+@Tag("ci")
 class ScheduleTest {
   private static final long SEED = 7;
 
@@ -111,7 +112,6 @@ class ScheduleTest {
   }
 
   @Test
-  @Tag("ci")
   void random_choices_are_determined_by_the_seed() throws IOException {
     var plan =
         Plan.together(

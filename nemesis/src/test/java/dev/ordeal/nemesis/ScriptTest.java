@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.parallel.Resources;
  * Tests replaying the faults of a run from a script that is derived from its history, and
  * overriding a trial's plan with {@code -Dordeal.plan}.
  */
+@Tag("ci")
 class ScriptTest {
   private static final List<String> PLANS =
       List.of(

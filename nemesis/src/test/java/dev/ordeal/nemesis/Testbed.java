@@ -185,7 +185,7 @@ final class Testbed implements AutoCloseable {
     var responding = new TreeSet<String>();
     for (Node node : cluster.nodes()) {
       Rpc rpc = node.rpc();
-      var unused =
+      var _ =
           rpc.call(Map.of("type", "ping"), Duration.ofMillis(200))
               .thenAccept(response -> responding.add(node.name()))
               .whenComplete((response, failure) -> rpc.close());

@@ -27,12 +27,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Tests which plan a trial runs, and that it ignores none of its options. */
 @Isolated
+@Tag("ci")
 class TrialOptionsTest {
   /** The options that every run reads, whatever its plan. */
   private static final Set<String> OF_EVERY_RUN =

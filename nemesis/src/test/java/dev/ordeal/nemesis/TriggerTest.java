@@ -21,10 +21,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests plans that wait for a trigger: an operation, a log line or a leader change. */
+@Tag("ci")
 class TriggerTest {
   private static final Plan KILL_IT = kill(Targets.it()).once(ofSeconds(1));
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests {@link Plan#turnover} and {@link Plan#shifts}, the plans for systems that elect a leader.
  */
+@Tag("ci")
 class TurnoverTest {
   private static final Turnover PLAN = Plan.turnover(Duration.ofMillis(600));
   private static final Fault LONE_DISK = Fault.slowSync(Targets.leader(), Duration.ofMillis(60));
@@ -121,7 +122,6 @@ class TurnoverTest {
   }
 
   @Test
-  @Tag("ci")
   void on_real_nodes_the_first_round_waits_for_writes_although_reads_succeed() throws IOException {
     assertThat(powerLosses(op -> op.f().equals("write") && op.time() < 5e9)).startsWith(7L);
   }

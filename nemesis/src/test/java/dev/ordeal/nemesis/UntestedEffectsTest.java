@@ -26,10 +26,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the obligations of a run whose backend cannot inject or verify a fault fully. */
+@Tag("ci")
 class UntestedEffectsTest extends SimulatedFaults {
   @ParameterizedTest
   @ValueSource(strings = {"power-loss one, every 2 s", "everything"})
-  @Tag("ci")
   void the_loss_of_unsynced_writes_does_not_apply_without_disks(String plan) {
     assertThat(obligations(plan, without(Disks.class)))
         .filteredOn(one -> one.status() == Obligation.Status.NOT_APPLICABLE)

@@ -20,6 +20,7 @@ import dev.ordeal.harness.TrialAccess;
 import dev.ordeal.harness.UnstoredRuns;
 import java.util.Set;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the architecture rules: which modules and packages may depend on each other, and on which
  * libraries. The nested classes test that each question has one owner.
  */
+@Tag("ci")
 class ArchitectureTest {
 
   private static final String[] CHECKERS = {"dev.ordeal.history..", "dev.ordeal.checkers.."};

@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that the self-contained jars carry the licence of every library that they bundle. */
+@Tag("ci")
 class BundledLicencesIT {
   private static final String NOTICES = "META-INF/THIRD-PARTY.txt";
   private static final Pattern NOTICE =

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Runs the hash ring on three SSH hosts. Its sloppy version needs four nodes, so two share one. */
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class HostsTrial {
   private static final SshHosts HOSTS =
       SshHosts.of(TestHosts.H1, TestHosts.H2, TestHosts.H3).config(TestHosts.CONFIG);
@@ -49,13 +50,11 @@ class HostsTrial {
   }
 
   @Test
-  @Tag("ci")
   void the_buggy_ring_fails(Trial trial) {
     ring(trial, "ring-sloppy").recovery(ofSeconds(4)).run().assertAnomaly("stale-read");
   }
 
   @Test
-  @Tag("ci")
   void the_correct_ring_passes(Trial trial) {
     ring(trial, "ring-atomic").run().assertValid();
   }

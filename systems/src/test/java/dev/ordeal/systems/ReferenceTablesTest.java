@@ -152,9 +152,7 @@ class ReferenceTablesTest {
             .orElseThrow(() -> new AssertionError("add an argument of " + type));
   }
 
-  /**
-   * Returns the comments of the declarations in a source file as Markdown.
-   */
+  /** Returns the comments of the declarations in a source file as Markdown. */
   private static Map<String, String> comments(String source, Pattern declaration)
       throws IOException {
     var comments = new LinkedHashMap<String, String>();

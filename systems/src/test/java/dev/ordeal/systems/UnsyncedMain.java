@@ -9,6 +9,7 @@ public final class UnsyncedMain {
   private UnsyncedMain() {}
 
   /** Takes the arguments of {@link Main}. */
+  @SuppressWarnings("ClosingStandardOutputStreams") // The process ends with the server.
   public static void main(String[] args) throws IOException {
     var options = NodeOptions.parse(args);
     var program = new Unsynced(Systems.named(options.system(), options.options()).get());

@@ -33,7 +33,7 @@ public final class WholeMachine implements InvocationInterceptor {
   private static void alone(Invocation<Void> test) throws Throwable {
     Files.createDirectories(LOCK.getParent());
     try (var file = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-      var unused = file.lock();
+      var _ = file.lock();
       test.proceed();
     }
   }

@@ -148,7 +148,7 @@ public final class Bank {
   private static Op transfer(RandomGenerator random) {
     int from = random.nextInt(ACCOUNTS.size());
     int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
-    long amount = 1 + random.nextInt(MOST);
+    long amount = 1L + random.nextInt(MOST);
     return Op.invoke(
         "transfer", Map.of("from", ACCOUNTS.get(from), "to", ACCOUNTS.get(to), "amount", amount));
   }

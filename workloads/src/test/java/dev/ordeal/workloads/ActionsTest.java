@@ -54,10 +54,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests {@link Actions} in whole trials. The conformance suite covers the anomalies. */
+@Tag("ci")
 class ActionsTest {
   private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
   private final Sql sql = Sql.at(url);

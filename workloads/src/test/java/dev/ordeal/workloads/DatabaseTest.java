@@ -24,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the JDBC client {@link Database} against H2, in particular how the failing call and the SQL
  * state determine whether an operation is {@code fail} or {@code info}.
  */
+@Tag("ci")
 class DatabaseTest {
   private static final Op APPEND = Op.invoke("txn", List.of(List.of("append", "k", 1L)));
   private static final Op READ = Op.invoke("txn", List.of(Arrays.asList("r", "k", null)));

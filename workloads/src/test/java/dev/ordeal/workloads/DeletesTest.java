@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests the steps of {@link Actions} that delete. A third of the server's responses are
  * indeterminate.
  */
+@Tag("ci")
 class DeletesTest extends NotesFixture {
   private static final HttpJson EACH = HttpJson.at("http://${app.address}/notes/${id}");
 

@@ -46,6 +46,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the flows of {@link Actions} against an HTTP server with a database. The simulated clock
  * makes the number of requests independent of the machine. The conformance suite covers the bugs.
  */
+@Tag("ci")
 class FlowsTest {
   private static final Http HTTP = Http.within(ofSeconds(60));
 

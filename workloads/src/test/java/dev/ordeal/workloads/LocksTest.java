@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that the {@link Locks} workloads pass correct locks and report the right anomaly for each
  * buggy one.
  */
+@Tag("ci")
 class LocksTest {
   private static final int SEEDS = 6;
   private static final int CLIENTS = 5;
@@ -95,7 +96,6 @@ class LocksTest {
     "FORGETS_RELEASES, no-progress",
     "ALWAYS_REJECTS, no-progress"
   })
-  @Tag("ci")
   void a_bug_in_an_exclusive_lock_is_reported(Defect defect, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       var lock = MemoryLock.withoutLease(defect);
@@ -111,7 +111,6 @@ class LocksTest {
     "LOSES_WRITES, stale-read thin-air-read",
     "ALWAYS_REJECTS, no-progress"
   })
-  @Tag("ci")
   void a_bug_in_a_fenced_lock_is_reported(Defect defect, String anomalies) {
     for (long seed = 0; seed < SEEDS; seed++) {
       var lock = MemoryLock.withLease(defect, SHORT_LEASE);

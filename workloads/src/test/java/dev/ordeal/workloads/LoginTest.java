@@ -13,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the login of clients and observers, and the hooks for the set-up. */
+@Tag("ci")
 class LoginTest extends NotesFixture {
   private static final Map<String, String> USER = Map.of("password", NotesServer.PASSWORD);
   private static final Http COOKIE = HTTP.login(http -> http.post("/login?form").json(USER));

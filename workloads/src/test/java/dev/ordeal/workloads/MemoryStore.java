@@ -122,7 +122,7 @@ final class MemoryStore {
 
   /** Returns a node's view of the ring. Node n5 is a member in every other version. */
   private Map<String, @Nullable Object> placement(String node, int sample) {
-    long version = 1 + placements++ / PLACEMENTS;
+    long version = 1L + placements++ / PLACEMENTS;
     var members = version % 2 == 0 ? List.of("n1", "n2", "n3", "n4") : nodes();
     var owners = new ArrayList<String>();
     for (int key = 0; key < sample; key++) {

@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how {@link HttpJson} reads a list that has pages. */
+@Tag("ci")
 class PagesTest extends NotesFixture {
   private List<Object> ids(HttpJson list) throws Exception {
     return List.copyOf(list.fields("id").observe(server.node()));

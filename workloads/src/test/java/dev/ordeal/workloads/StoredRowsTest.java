@@ -14,11 +14,13 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the rows that no action explains, the content of rows, and the witness of a duplicate key.
  */
+@Tag("ci")
 class StoredRowsTest extends NotesFixture {
   @Test
   void ids_that_no_response_had_pass_with_a_waiver() {

@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests that the {@link Stores} workloads pass correct key-value stores and report the right
  * anomaly for each buggy one.
  */
+@Tag("ci")
 class StoresTest {
   private static final int SEEDS = Integer.getInteger("ordeal.workload.seeds", 1);
 
@@ -77,7 +78,6 @@ class StoresTest {
     "COPIES_DIFFER, divergent-replicas",
     "RINGS_DIFFER, divergent-ring"
   })
-  @Tag("ci")
   void a_bug_in_a_store_is_reported(Defect defect, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       trial(on(defect).cas(0.2).onRing().linearizable(), seed).run().assertAnomaly(anomaly);

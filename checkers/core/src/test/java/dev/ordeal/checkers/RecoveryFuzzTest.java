@@ -169,7 +169,7 @@ class RecoveryFuzzTest {
       int slot = random.nextInt(3);
       Op begun = open.remove(slot);
       if (begun == null) {
-        Op op = Op.invoke("read").withProcess(slot + 3 * (processes++)).withTime(time);
+        Op op = Op.invoke("read").withProcess(slot + 3 * processes++).withTime(time);
         history.add(op);
         open.put(slot, op);
       } else {

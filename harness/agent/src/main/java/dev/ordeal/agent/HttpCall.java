@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 record HttpCall(Points points, CallStack caller) implements UnaryOperator<HttpResponse<?>> {
 
   /** Runs a call of {@link ReplacedCalls}. */
+  @SuppressWarnings("FutureReturnValueIgnored") // The instrumented call returns it.
   static Object run(Points points, boolean isAsync, @Nullable Object[] call)
       throws IOException, InterruptedException {
     var client = (HttpClient) Objects.requireNonNull(call[1]);

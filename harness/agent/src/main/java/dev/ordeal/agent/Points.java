@@ -28,6 +28,8 @@ final class Points
   private final List<BiConsumer<@Nullable Object, @Nullable Object>> handlers =
       new CopyOnWriteArrayList<>();
   private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+  @SuppressWarnings("ThreadLocalUsage") // A JVM has one instance.
   private final ThreadLocal<ThreadState> threads =
       new ThreadLocal<>() {
         @Override

@@ -28,6 +28,7 @@ final class SkewedClock implements LongSupplier, UnaryOperator<Object> {
   }
 
   @Override
+  @SuppressWarnings("JavaInstantGetSecondsGetNano") // It needs only the part of a millisecond.
   public Object apply(Object instant) {
     var real = (Instant) instant;
     Skew current = skew;

@@ -34,10 +34,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the trace of a simulation, and the sequence diagram that a failed run stores. */
+@Tag("ci")
 class FailureDiagramTest {
   /** Reports the last successful operation. */
   private static final Checker LAST_IS_WRONG =

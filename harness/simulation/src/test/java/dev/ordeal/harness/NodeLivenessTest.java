@@ -25,6 +25,7 @@ import dev.ordeal.results.StoredRun;
 import dev.ordeal.results.run.Outcome;
 import java.nio.file.Path;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests the per-node liveness check. Most tests run a custom workload on two nodes, with one fault
  * from 4 s to 5 s and the final heal at 7 s.
  */
+@Tag("ci")
 class NodeLivenessTest {
   private static final long SECOND = 1_000_000_000L;
   private static final Generator POLLING =

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests that a run is valid only if its obligations are met or waived, also when it is rechecked.
  */
+@Tag("ci")
 class ObligationsTest {
   private static final Obligation LINK = Obligation.open(Kind.LINK, "app->db");
 
@@ -149,7 +150,6 @@ class ObligationsTest {
   }
 
   @Test
-  @Tag("ci")
   void a_recheck_does_not_replace_the_violation_of_a_check_that_it_cannot_repeat()
       throws IOException {
     Checker custom = history -> Verdict.of(List.of(Anomaly.of("odd", "it is odd", history.get(0))));

@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests the recovery metrics and assertions of a run, using nodes that stall for a known time after
  * a fault is healed.
  */
+@Tag("ci")
 class RecoveryTrialTest {
   private static final Duration STALL = ofSeconds(2);
 

@@ -102,7 +102,7 @@ class UnstoredRunsTest {
                 .capability(Logs.class)
                 .orElseThrow()
                 .follow(cluster.nodes().get(0), lines::add));
-    var unused = UnstoredRuns.run(receiving(host -> host.log("received")).faults(follow));
+    var _ = UnstoredRuns.run(receiving(host -> host.log("received")).faults(follow));
     assertThat(lines).contains("received");
   }
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that no file of a run folder, and no entry of its archives, has a node's credentials. */
+@Tag("ci")
 class CredentialsTest {
   /** Only credentials contain this. */
   private static final String MARK = "s3cr3t";
@@ -65,7 +66,6 @@ class CredentialsTest {
 
   @Test
   @NeedsEngine
-  @Tag("ci")
   void a_container_leaves_none() throws IOException {
     Fuse.required();
     var app =

@@ -224,7 +224,7 @@ public final class ToxiproxyServer implements AutoCloseable {
         loop.close();
         resolver.close();
         throw new IOException(
-            ("cannot listen on %s:%d (%s): use an address of this machine, and a free port or 0")
+            "cannot listen on %s:%d (%s): use an address of this machine, and a free port or 0"
                 .formatted(host, port, e.getMessage()),
             e);
       }

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests lost responses and silent connections. */
+@Tag("ci")
 class ConnectionFaultsTest {
   static void add(Rig rig, String type, String more) throws IOException {
     String body = "{\"type\":\"%s\",\"proxies\":[\"p\"]%s}".formatted(type, more);

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * Tests how a proxy forwards, delays and drops data, including while toxics are added and removed.
  */
 @Timeout(60)
+@Tag("ci")
 class DataTest {
   private static final int HOUR_MILLIS = 3_600_000;
 

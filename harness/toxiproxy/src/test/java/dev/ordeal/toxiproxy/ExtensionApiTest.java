@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Tests the features that Ordeal's Toxiproxy server adds to Shopify's original. */
 @Timeout(60)
+@Tag("ci")
 class ExtensionApiTest {
   private static JsonArray change(Rig rig, String body) throws IOException {
     Wire.Response response = rig.wire().post("/ordeal/change", body.replace('\'', '"'));

@@ -22,11 +22,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests injected HTTP errors against the JDK's server, which records what it processed. */
+@Tag("ci")
 class HttpErrorsTest {
   private final List<String> processed = new CopyOnWriteArrayList<>();
   private HttpServer server;

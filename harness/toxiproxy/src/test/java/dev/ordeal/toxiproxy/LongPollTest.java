@@ -14,9 +14,11 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a request which the server keeps on purpose does not count as silenced. */
+@Tag("ci")
 class LongPollTest {
   private final CountDownLatch polled = new CountDownLatch(1);
 

@@ -18,11 +18,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests faults at named requests, against a server that responds to {@code VERB key} in RESP. */
+@Tag("ci")
 class NamedRequestsTest {
   private final List<String> arrived = new CopyOnWriteArrayList<>();
   private Rig rig;

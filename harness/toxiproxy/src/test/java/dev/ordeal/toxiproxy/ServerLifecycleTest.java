@@ -30,6 +30,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests the server's lifecycle: startup, command-line options, concurrent API calls and shutdown.
  */
 @Timeout(60)
+@Tag("ci")
 class ServerLifecycleTest {
   private static final int FIRST_FIXED_PORT = 9_700;
   private static final int LAST_FIXED_PORT = 9_799;
@@ -178,7 +180,7 @@ class ServerLifecycleTest {
     }
   }
 
-  private static Process main(String... arguments) throws IOException {
+  private static Process launch(String... arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx64m", "-XX:TieredStopAtLevel=1", "-cp"));
@@ -196,7 +198,7 @@ class ServerLifecycleTest {
 
   @Test
   void the_command_line_reports_readiness_and_exits_at_the_end_of_its_input() throws Exception {
-    Process process = main("-port", "0", "-seed", "7", "-exit-on-stdin-eof");
+    Process process = launch("-port", "0", "-seed", "7", "-exit-on-stdin-eof");
     try {
       String ready = firstLine(process);
       assertThat(ready).startsWith("toxiproxy: the API listens on 127.0.0.1:");
@@ -226,7 +228,7 @@ class ServerLifecycleTest {
     Files.writeString(
         config, "[{\"name\":\"c\",\"listen\":\"127.0.0.1:0\",\"upstream\":\"127.0.0.1:1\"}]");
     Process process =
-        main("--port=0", "-config", config.toString(), "-proxy-metrics", "-runtime-metrics");
+        launch("--port=0", "-config", config.toString(), "-proxy-metrics", "-runtime-metrics");
     try {
       String ready = firstLine(process);
       Wire wire = new Wire(Integer.parseInt(ready.substring(ready.lastIndexOf(':') + 1)));
@@ -248,11 +250,11 @@ class ServerLifecycleTest {
         "0",
         "-config",
         config.toString());
-    assertThat(firstLine(main("-version"))).isEqualTo("toxiproxy-server version 2.12.0");
+    assertThat(firstLine(launch("-version"))).isEqualTo("toxiproxy-server version 2.12.0");
   }
 
   private static void refuses(String sentence, String... arguments) throws Exception {
-    Process process = main(arguments);
+    Process process = launch(arguments);
     try {
       assertThat(firstLine(process)).startsWith(sentence);
       assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();

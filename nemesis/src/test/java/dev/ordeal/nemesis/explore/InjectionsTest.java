@@ -9,10 +9,12 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.nemesis.Timeline;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what the shrinker reads from a run about the steps of its timeline. */
+@Tag("ci")
 class InjectionsTest {
   @Test
   void a_run_records_which_steps_began_and_which_were_injected(@TempDir Path runs) {

@@ -26,10 +26,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the plans of the runs whose faults strike during a recovery. */
+@Tag("ci")
 class RecoveryPatternTest {
   private static final FaultModel ALL = FaultModel.standard().with(MEMBERSHIP);
 

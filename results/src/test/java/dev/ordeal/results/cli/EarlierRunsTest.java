@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests that runs stored by earlier releases in older formats can still be listed, shown, rechecked
  * and reported.
  */
+@Tag("ci")
 class EarlierRunsTest {
   private static final Path STORED = Path.of("src/test/resources/stored/format-1");
   private static final String CORRECT = "register/2026-12-19T20.10.54.310Z";

@@ -13,12 +13,14 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 
 /** Tests that an import drops nothing silently, and that a witness leads back to its files. */
+@Tag("ci")
 class ImportRulesTest {
   @TempDir private Path temp;
   private final StringWriter out = new StringWriter();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests this operating system's launcher in {@code bin}, in directories with spaces. */
+@Tag("ci")
 class LauncherIT {
   private static final String NAME = OS.WINDOWS.isCurrentOs() ? "ordeal.cmd" : "ordeal";
   private static final Path JAR = Path.of("target", "ordeal.jar");

@@ -24,6 +24,7 @@ public final class Fixture implements AutoCloseable {
   public static final Sql SQL = Sql.at("jdbc:postgresql://${db.address}/postgres?user=postgres");
 
   /** The artifacts of {@code app.Db}. */
+  @SuppressWarnings("MutablePublicArray") // It is passed as variable arguments.
   public static final String[] JDBC = {
     "com.zaxxer:HikariCP:7.0.2",
     "org.postgresql:postgresql:42.7.13",
@@ -32,6 +33,7 @@ public final class Fixture implements AutoCloseable {
   };
 
   /** Makes a library log to the console. */
+  @SuppressWarnings("MutablePublicArray") // It is passed as variable arguments.
   public static final String[] LOGGING = {
     "org.slf4j:slf4j-api:2.0.17", "org.slf4j:slf4j-simple:2.0.17"
   };

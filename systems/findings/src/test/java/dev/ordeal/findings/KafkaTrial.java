@@ -49,12 +49,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("benchmark")
 @ExtendWith(OrdealExtension.class)
-@Needs(Need.PACKETS)
 class KafkaTrial {
   private static final String BROKER =
       """
       broker.id=${number}
       listeners=PLAINTEXT://${address}
+      advertised.listeners=PLAINTEXT://${advertised.address}
       log.dirs=${data}
       zookeeper.connect=${zk.address}
       zookeeper.connection.timeout.ms=60000
@@ -118,7 +118,7 @@ class KafkaTrial {
             .startTimeout(ofMinutes(2))
             .readyWhenLogged("id=.] started")
             .leaderWhen(node -> leads(node, topic));
-    return Stack.of(brokers).packets();
+    return Stack.of(brokers);
   }
 
   private static Trial on(Trial trial, String settings) {

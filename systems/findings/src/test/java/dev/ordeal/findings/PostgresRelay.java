@@ -25,7 +25,7 @@ final class PostgresRelay {
   public static void main(String[] arguments) throws IOException, SQLException {
     var relay = new PostgresRelay();
     relay.execute("create table if not exists orders (id bigint)");
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor()
             .scheduleWithFixedDelay(relay::flush, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
     OrderApi.serve(arguments, relay.pending::add);

@@ -48,7 +48,7 @@ final class RedisRelay {
     var relays = IntStream.range(0, 2 * KEYS.size()).mapToObj(RedisRelay::new).toList();
     var jobs = Executors.newScheduledThreadPool(relays.size());
     for (RedisRelay relay : relays) {
-      var unused = jobs.scheduleWithFixedDelay(relay::flush, 0, 200, TimeUnit.MILLISECONDS);
+      var _ = jobs.scheduleWithFixedDelay(relay::flush, 0, 200, TimeUnit.MILLISECONDS);
     }
     UnifiedJedis reader = RedisOrders.connect(OrderApi.url());
     HttpServer http =

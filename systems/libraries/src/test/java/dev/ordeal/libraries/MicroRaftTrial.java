@@ -158,7 +158,7 @@ class MicroRaftTrial {
     }
 
     private static void complete(HttpExchange call, CompletableFuture<Ordered<Object>> result) {
-      var unused =
+      var _ =
           result.whenComplete((done, failure) ->
               respond(
                   call, failure == null ? 200 : 500, failure == null ? done.getResult() : failure));
@@ -223,7 +223,7 @@ class MicroRaftTrial {
               .POST(
                   HttpRequest.BodyPublishers.ofByteArray(
                       new Codec<>(RaftMessage.class).serialize(message)));
-      var unused = SENDER.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
+      var _ = SENDER.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding());
     }
 
     @Override

@@ -34,8 +34,8 @@ final class LockTable {
     private static final Comparator<Claim> BY_AGE =
         Comparator.comparingLong(Claim::age)
             .thenComparing(claim -> claim.txn.coordinator())
-            .thenComparing(claim -> claim.txn.incarnation())
-            .thenComparing(claim -> claim.txn.number());
+            .thenComparingLong(claim -> claim.txn.incarnation())
+            .thenComparingLong(claim -> claim.txn.number());
 
     /** Returns a claim for the locks that the given operations need. */
     static Claim of(TxnId txn, long age, List<TxnOp> ops) {

@@ -40,7 +40,7 @@ final class PhiAccrual implements Listener {
     this.threshold = threshold;
     this.leastDeviation = beat.toNanos() / 2.0;
     this.receivedAt = now;
-    add(beat.toNanos());
+    add((double) beat.toNanos());
   }
 
   private void add(double interval) {
@@ -62,7 +62,7 @@ final class PhiAccrual implements Listener {
   @Override
   public void onMessage(long now) {
     if (!suspects(now)) {
-      add(now - receivedAt);
+      add((double) (now - receivedAt));
     }
     receivedAt = now;
   }

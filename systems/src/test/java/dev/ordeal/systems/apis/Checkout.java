@@ -45,7 +45,7 @@ public final class Checkout {
   /** Takes the host, the port, the URL of the payment service and the mode. */
   public static void main(String[] args) throws IOException {
     var listen = new InetSocketAddress(args[0], Integer.parseInt(args[1]));
-    var unused = new Checkout(listen, URI.create(args[2]), Mode.valueOf(args[3]));
+    var _ = new Checkout(listen, URI.create(args[2]), Mode.valueOf(args[3]));
   }
 
   private Predicate<String> http(URI pay) {

@@ -56,7 +56,7 @@ public final class SimulatedTrialBench {
               .flatMap(trial -> LongStream.rangeClosed(1, SEEDS).mapToObj(trial::seed))
               .toList();
       long checksum = checksum(round, runner);
-      var unused = rate(round, runner, seconds);
+      var _ = rate(round, runner, seconds);
       System.out.printf(
           "%s %s: %.2f runs per CPU second; checksum %08x%n",
           arguments[0], arguments[1], rate(round, runner, seconds / 2.0), checksum);

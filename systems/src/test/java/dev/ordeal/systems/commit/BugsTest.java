@@ -9,12 +9,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests that scripted scenarios break each buggy two-phase commit variant but not the correct ones.
  */
+@Tag("ci")
 class BugsTest {
 
   private static boolean isHalf(Stage stage) {

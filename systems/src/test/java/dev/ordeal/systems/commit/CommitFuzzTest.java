@@ -85,7 +85,7 @@ class CommitFuzzTest {
       }
       int from = random.nextInt(ACCOUNTS.size());
       int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
-      long amount = 1 + random.nextInt(15);
+      long amount = 1L + random.nextInt(15);
       return List.of(add(ACCOUNTS.get(from), -amount), add(ACCOUNTS.get(to), amount));
     }
 

@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests {@code 2pc-durable}, whose single coordinator logs its decisions. It stays correct under
  * faults, but blocks while the coordinator is down.
  */
+@Tag("ci")
 class DurableCommitTrial extends SimulatedCorrectCommit {
   private static final String SYSTEM = "2pc-durable";
 

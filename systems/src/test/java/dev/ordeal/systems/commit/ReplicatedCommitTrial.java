@@ -4,12 +4,14 @@ import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests {@code 2pc-replicated}, which replicates its decisions so that a single crash leaves no
  * transaction in doubt.
  */
+@Tag("ci")
 class ReplicatedCommitTrial extends SimulatedCorrectCommit {
   private static final String SYSTEM = "2pc-replicated";
 

@@ -9,12 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the states of a {@link CasPaxos} register form a single sequence, even under random
  * faults.
  */
+@Tag("ci")
 class CasPaxosTest {
   private static final int NODES = 5;
 
@@ -134,7 +136,6 @@ class CasPaxosTest {
   @Test
   void chosen_states_form_one_chain_that_loses_no_change_under_faults() {
     int known = 0;
-    int untouched = 0;
     int unknown = 0;
     for (long seed = 0; seed < 300; seed++) {
       all.clear();
@@ -142,7 +143,6 @@ class CasPaxosTest {
       checkChain(seed);
       known += (int) all.stream().filter(Submission::chosen).count();
       unknown += (int) all.stream().filter(s -> s.outcome instanceof Outcome.Unknown).count();
-      untouched += (int) all.stream().filter(s -> s.outcome instanceof Outcome.Untouched).count();
     }
 
     assertThat(known).as("chosen").isGreaterThan(10_000);

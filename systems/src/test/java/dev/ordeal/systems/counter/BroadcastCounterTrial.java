@@ -4,12 +4,14 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.BuggySystemTests;
 import dev.ordeal.systems.Clusters;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that Ordeal detects the bugs of {@code counter-broadcast}: unreachable replicas miss
  * increments, and retransmitted increments are counted twice.
  */
+@Tag("ci")
 class BroadcastCounterTrial extends BuggySystemTests {
   private static final String SYSTEM = "counter-broadcast";
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the scenarios of the demo in simulation. */
+@Tag("ci")
 class DemoTest {
   private static final String REPORT = "  report: ";
 

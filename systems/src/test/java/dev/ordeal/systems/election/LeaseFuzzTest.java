@@ -6,12 +6,14 @@ import dev.ordeal.systems.simulator.Simulator;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that lease-based election never has two leaders under random message loss, duplication,
  * crashes, pauses and partitions. Use {@code -Dordeal.election.seeds=5000} to run more seeds.
  */
+@Tag("ci")
 class LeaseFuzzTest {
   private static final long SEEDS = Long.getLong("ordeal.election.seeds", 30);
   private static final int STEPS = 100;

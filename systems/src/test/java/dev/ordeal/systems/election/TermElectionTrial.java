@@ -3,6 +3,7 @@ package dev.ordeal.systems.election;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * a time under faults.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class TermElectionTrial {
   private static final String SYSTEM = "election-terms";
 

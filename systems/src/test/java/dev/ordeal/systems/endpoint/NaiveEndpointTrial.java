@@ -3,6 +3,7 @@ package dev.ordeal.systems.endpoint;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * request twice, and it loses its count in a crash.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class NaiveEndpointTrial {
   private static final String TWICE = "repeated-increment";
 

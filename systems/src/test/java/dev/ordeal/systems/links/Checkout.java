@@ -57,8 +57,10 @@ public final class Checkout {
         new Checkout(
             Integer.parseInt(args[1]), Stream.of(args).skip(2).map(Trait::valueOf).toList());
     var threads = Executors.newScheduledThreadPool(8);
-    threads.scheduleWithFixedDelay(() -> app.send(app.link, "ping"), 0, 50, TimeUnit.MILLISECONDS);
-    threads.scheduleWithFixedDelay(app::drain, 0, 500, TimeUnit.MILLISECONDS);
+    var _ =
+        threads.scheduleWithFixedDelay(
+            () -> app.send(app.link, "ping"), 0, 50, TimeUnit.MILLISECONDS);
+    var _ = threads.scheduleWithFixedDelay(app::drain, 0, 500, TimeUnit.MILLISECONDS);
     var address =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(args[0]));
     var server = HttpServer.create(address, 0);

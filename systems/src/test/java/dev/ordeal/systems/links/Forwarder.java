@@ -76,7 +76,7 @@ public final class Forwarder {
   /** Takes its own port, the port of the ledger, and its traits. */
   public static void main(String[] args) throws IOException {
     var traits = Stream.of(args).skip(2).map(Trait::valueOf).toList();
-    var unused = new Forwarder(Integer.parseInt(args[0]), Integer.parseInt(args[1]), traits);
+    var _ = new Forwarder(Integer.parseInt(args[0]), Integer.parseInt(args[1]), traits);
     if (traits.contains(Trait.USES_UDP)) {
       Ledger.awaitDatagram(0);
     }

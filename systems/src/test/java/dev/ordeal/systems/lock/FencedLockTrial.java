@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * overlapping faults.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class FencedLockTrial {
   private static final String SYSTEM = "lock-fenced";
 
@@ -31,7 +32,6 @@ class FencedLockTrial {
   @Test
   @RequiresContainers
   @ExtendWith(WholeMachine.class)
-  @Tag("ci")
   void containers(Trial trial) {
     // On a busy machine the other faults can leave no leader to pause, so one pause runs alone
     // first.

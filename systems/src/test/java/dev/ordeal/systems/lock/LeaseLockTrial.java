@@ -3,6 +3,7 @@ package dev.ordeal.systems.lock;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * beyond its lease can still write when it resumes.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class LeaseLockTrial {
   private static final String SYSTEM = "lock-lease";
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * forward clock jump creates two holders. The variant with a monotonic clock passes.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class WallClockLockTrial {
   private static final String SYSTEM = "lock-wall";
 

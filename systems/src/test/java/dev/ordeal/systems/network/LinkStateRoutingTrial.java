@@ -3,10 +3,12 @@ package dev.ordeal.systems.network;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.systems.Clusters;
 import dev.ordeal.systems.CorrectSystemTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that link-state routing soon routes around any failed link or node. */
 // Real nodes must reroute within two seconds, between faults that follow a timetable.
+@Tag("ci")
 class LinkStateRoutingTrial extends CorrectSystemTests {
   LinkStateRoutingTrial() {
     super("route-link-state");

@@ -3,6 +3,7 @@ package dev.ordeal.systems.paxos;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * overlapping faults.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class LogPaxosTrial {
   private static final String SYSTEM = "paxos-log";
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that the Raft key-value store stays linearizable under node, network and disk faults. */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class RaftTrial {
   private static final String SYSTEM = "raft";
 

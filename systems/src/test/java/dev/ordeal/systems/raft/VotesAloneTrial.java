@@ -1,11 +1,9 @@
 package dev.ordeal.systems.raft;
 
 import dev.ordeal.harness.Trial;
-import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
-import dev.ordeal.systems.RealNodes;
-import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -14,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * its log, and deposed leaders serve stale reads.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class VotesAloneTrial {
   private static final String SYSTEM = "raft-votes";
 
@@ -30,12 +29,5 @@ class VotesAloneTrial {
     RaftTrials.restarts(trial.on(Clusters.simulated(SYSTEM)))
         .run()
         .assertAnomaly("two-leaders-in-one-term");
-  }
-
-  private static void assertInvalid(Trial trial, Backend backend) {
-    RealNodes.assertAnomaly(RaftTrials.votes(trial.on(backend)), "lost-write");
-    RealNodes.assertAnomaly(RaftTrials.votes(trial.on(backend)), "stale-read");
-    RealNodes.assertAnomaly(
-        RaftTrials.restarts(trial.on(backend), Duration.ofSeconds(7)), "two-leaders-in-one-term");
   }
 }

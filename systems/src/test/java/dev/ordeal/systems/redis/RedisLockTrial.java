@@ -17,10 +17,12 @@ import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.RealNodes;
 import dev.ordeal.workloads.Locks;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @RequiresRedis
+@Tag("ci")
 class RedisLockTrial {
   final Failover redis = new Failover();
   @RegisterExtension final OrdealExtension ordeal = OrdealExtension.on(processes());

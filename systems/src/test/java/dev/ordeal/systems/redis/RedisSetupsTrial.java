@@ -33,6 +33,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @RequiresRedis
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class RedisSetupsTrial {
   private final RedisLockTrial two = new RedisLockTrial();
   private final Failover redis = two.redis;

@@ -25,6 +25,7 @@ import dev.ordeal.workloads.Stores;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the clients and the arguments of the reference systems, in simulation. */
+@Tag("ci")
 class ReferenceSystemTest {
   static List<Arguments> workloads() {
     return List.of(

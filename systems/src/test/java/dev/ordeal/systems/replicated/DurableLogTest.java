@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that {@link DurableLog} recovers correctly whichever unsynced writes survive a crash, and
  * that it reuses its storage.
  */
+@Tag("ci")
 class DurableLogTest {
   private final SplittableRandom random = new SplittableRandom(4);
   private final Map<String, Map<String, @Nullable Object>> durable = new HashMap<>();

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * faults and membership changes.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class AtomicRingTrial {
   private static final String SYSTEM = "ring-atomic";
 

@@ -11,11 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that scripted scenarios break each buggy hash ring but not the correct one. */
+@Tag("ci")
 class BugsTest {
 
   private static Simulator simulator(String system) {

@@ -3,6 +3,7 @@ package dev.ordeal.systems.ring;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * number of nodes: when a node leaves, its keys are lost and nearly all other keys move.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class ModuloRingTrial {
   private static final String SYSTEM = "ring-modulo";
 

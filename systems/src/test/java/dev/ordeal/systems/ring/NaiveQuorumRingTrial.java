@@ -4,6 +4,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * a read does not write its value back before returning it.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class NaiveQuorumRingTrial {
   private static final String SYSTEM = "ring-quorum-naive";
 

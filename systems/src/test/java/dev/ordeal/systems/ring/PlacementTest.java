@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests how consistent hashing and modulo placement assign keys to nodes, and which keys move when
  * the membership changes.
  */
+@Tag("ci")
 class PlacementTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
   private static final int VIRTUAL_NODES = 64;

@@ -123,7 +123,7 @@ final class RingMembership implements Membership {
       // The cluster is closed.
       isRequesting = false;
     } else {
-      response.whenComplete((a, b) -> again());
+      var _ = response.whenComplete((a, b) -> again());
     }
   }
 

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * sloppy quorums and resolves conflicts by wall-clock time (last write wins).
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class SloppyRingTrial {
   private static final String SYSTEM = "ring-sloppy";
 

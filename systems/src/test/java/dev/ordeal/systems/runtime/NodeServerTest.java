@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Tests {@link NodeServer} with nodes that run in this JVM and communicate over loopback sockets.
  */
+@Tag("ci")
 class NodeServerTest {
   @TempDir private Path folder;
   private final Map<Integer, NodeServer> running = new TreeMap<>();

@@ -21,8 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Tests that a trial of a buggy system never passes because a part of its set-up is broken. Each
  * case breaks one {@link Part} of a trial that detects a bug. The result must not be valid, and
- * must name that part. 
+ * must name that part.
  */
+@Tag("ci")
 class SetupSabotageTrial {
   enum Part {
     LINK(Sabotages::bypassedLink),
@@ -41,7 +42,6 @@ class SetupSabotageTrial {
 
   @ParameterizedTest
   @EnumSource(names = {"FAULT", "CLIENTS", "CHECKER"})
-  @Tag("ci")
   void simulated(Part part) {
     check(part, 3);
   }

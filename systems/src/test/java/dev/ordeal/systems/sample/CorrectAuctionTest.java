@@ -7,11 +7,13 @@ import dev.ordeal.harness.cluster.running.RunningBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that the correct service passes the auction workload of {@link MyAuctionTest}. */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class CorrectAuctionTest {
 
   @Test

@@ -99,6 +99,7 @@ final class Fragments {
   }
 
   static final class Checkers {
+    @SuppressWarnings("UnusedVariable") // The manual shows the declaration.
     void library() {
       History history =
           History.parse(

@@ -120,7 +120,7 @@ class HealthCheckBypassTest {
 
   private static Client connect(Node node, InetSocketAddress to) {
     var checks = Executors.newSingleThreadScheduledExecutor();
-    var unused = checks.scheduleWithFixedDelay(() -> check(node), 0, 50, MILLISECONDS);
+    var _ = checks.scheduleWithFixedDelay(() -> check(node), 0, 50, MILLISECONDS);
     AutoCloseable stop = checks::shutdownNow;
     return Client.on("read", op -> op.ok(read(to)))
         .on(

@@ -20,10 +20,12 @@ import dev.ordeal.history.Op;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.workloads.FinalPolls;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class MyAuctionTest {
   static final Model<Long> HIGHEST_BID =
       Model.of(

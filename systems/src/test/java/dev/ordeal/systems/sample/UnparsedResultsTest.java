@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests a common client mistake: returning a numeric response as unparsed text. The verdict must
  * blame the client rather than the system, and explain the fix.
  */
+@Tag("ci")
 class UnparsedResultsTest {
   @TempDir private Path store;
 

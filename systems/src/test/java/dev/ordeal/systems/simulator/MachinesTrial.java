@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * from each other, paused, and lose power.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class MachinesTrial {
   private static final String SWARM = "ordeal.swarm";
 
@@ -48,7 +49,7 @@ class MachinesTrial {
         return Locks.fenced(Clusters.CLIENT, ofMillis(500));
       }
 
-      /** The bug shows only if the leader is paused for longer than the lease. */
+      /* The bug shows only if the leader is paused for longer than the lease. */
       @Override
       Targets sleepers() {
         return leader();

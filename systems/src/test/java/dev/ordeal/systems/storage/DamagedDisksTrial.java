@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * kind, {@code storage-mirrored} only what its checksums detect, and {@code storage-striped} none.
  */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class DamagedDisksTrial {
   static final Set<String> WRONG_DATA = Set.of("lost-write", "stale-read", "thin-air-read");
 

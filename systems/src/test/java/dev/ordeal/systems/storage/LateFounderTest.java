@@ -6,11 +6,13 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.nemesis.Plan;
 import dev.ordeal.systems.Clusters;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A regression test of the mirrored array, as exploration printed it. */
 @ExtendWith(OrdealExtension.class)
+@Tag("ci")
 class LateFounderTest {
 
   @Test

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
  * Tests that Ordeal detects the bugs of {@code storage-striped}: without redundancy it loses data
  * with a single disk, and it returns corrupted data.
  */
+@Tag("ci")
 class StripedDisksTrial extends BuggySystemTests {
   private static final String SYSTEM = "storage-striped";
 

@@ -57,7 +57,7 @@ final class Drivers {
   /** Throws an {@code IllegalArgumentException} if no driver accepts the URL. */
   static void require(String url) {
     try {
-      var unused = DriverManager.getDriver(url);
+      var _ = DriverManager.getDriver(url);
     } catch (SQLException none) {
       throw new IllegalArgumentException(noDriver(url), none);
     }

@@ -11,10 +11,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the conformance suite with 100 seeds per workload, divided among the
- * workload's entries. Half of an entry's runs use the correct service, and the other half are
- * divided among its bugs. {@code -Dordeal.conformance.seeds} sets the seeds per workload, and
- * {@code -Dordeal.workloads=REGEX} selects entries.
+ * Runs the conformance suite with 100 seeds per workload, divided among the workload's entries.
+ * Half of an entry's runs use the correct service, and the other half are divided among its bugs.
+ * {@code -Dordeal.conformance.seeds} sets the seeds per workload, and {@code
+ * -Dordeal.workloads=REGEX} selects entries.
  */
 @Tag("benchmark")
 class ConformanceTrial {
@@ -39,7 +39,8 @@ class ConformanceTrial {
         IntStream.range(0, bugs)
             .mapToObj(i ->
                 () ->
-                    conformance.checkBuggy(entry.bugs().get(i), SEEDS / 2 + 1L + i * runs, runs)));
+                    conformance.checkBuggy(
+                        entry.bugs().get(i), SEEDS / 2 + 1L + i * ((long) runs), runs)));
   }
 
   private static int half(Entry entry) {

@@ -30,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests individual scenarios of the lock, rate limit and election workloads and of the client
  * helpers, in virtual time.
  */
+@Tag("ci")
 class CoordinationTest {
   private final Testbed testbed = new Testbed(new SplittableRandom(1), 2, Set.of());
   private final AtomicInteger calls = new AtomicInteger();

@@ -250,7 +250,7 @@ final class LogBroker {
 
     @Override
     public void seek(Map<String, Long> offsets) throws Exception {
-      var unused = testbed.call(node, () -> true);
+      var _ = testbed.call(node, () -> true);
       close();
       positions.clear();
       positions.putAll(offsets);
@@ -258,7 +258,7 @@ final class LogBroker {
 
     @Override
     public void subscribe(List<String> keys) throws Exception {
-      var unused = testbed.call(node, () -> true);
+      var _ = testbed.call(node, () -> true);
       subscribed = keys;
       if (!members.contains(this)) {
         members.add(this);
@@ -281,7 +281,7 @@ final class LogBroker {
 
     @Override
     public List<Entry> poll() throws Exception {
-      var unused = testbed.call(node, () -> true);
+      var _ = testbed.call(node, () -> true);
       boolean isMember = members.contains(this);
       if (isMember && knownGeneration != generation) {
         rebalance();

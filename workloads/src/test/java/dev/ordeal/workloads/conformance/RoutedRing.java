@@ -136,7 +136,7 @@ final class RoutedRing {
     return Stream.of(1, ring.size() - 1)
         .map(step -> walk(from, to, step))
         .filter(usable::containsAll)
-        .min(Comparator.comparing(List::size))
+        .min(Comparator.comparingInt(List::size))
         .orElse(List.of());
   }
 

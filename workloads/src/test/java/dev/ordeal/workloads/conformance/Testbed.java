@@ -229,7 +229,7 @@ final class Testbed {
     isResponding = false;
     try {
       if (isUp(node)) {
-        var unused = handler.get();
+        var _ = handler.get();
       }
     } catch (Rejected noEffect) {
       // The client has timed out, and does not learn of the rejection.

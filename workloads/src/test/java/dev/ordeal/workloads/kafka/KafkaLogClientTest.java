@@ -11,11 +11,13 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which settings Kafka's clients accept. That needs no broker that responds. */
+@Tag("ci")
 class KafkaLogClientTest {
   @AutoClose private final ServerSocket broker;
 

@@ -101,7 +101,7 @@ final class Misunderstandings {
   Misunderstanding severalNames(String f, Collection<Object> names) {
     var two = names.stream().limit(2).map(Notation::value).toList();
     String because =
-        ("operations such as %s name several objects, %s and %s, but %s is a single object")
+        "operations such as %s name several objects, %s and %s, but %s is a single object"
             .formatted(f, two.get(0), two.get(1), vocabulary.speaker());
     String hint =
         "write [name value] in each operation to check the objects separately; if the names"

@@ -41,7 +41,7 @@ public record Reading(
     return plain
         .operations()
         .filter(operation -> operation.outcome() == Op.Type.OK)
-        .sorted(Comparator.comparing(operation -> operation.completion().orElseThrow().index()));
+        .sorted(Comparator.comparingInt(operation -> operation.completion().orElseThrow().index()));
   }
 
   /** Returns whether every operation of the history matches the format that the checker expects. */

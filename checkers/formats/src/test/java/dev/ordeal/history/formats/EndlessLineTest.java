@@ -12,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that every history format rejects an endless line early and with a short message. */
+@SuppressWarnings("InputStreamSlowMultibyteRead") // The stream is read only up to the limit.
 class EndlessLineTest {
   private static final Limits LIMITS = new Limits(1 << 17, 20_000);
 

@@ -8,11 +8,13 @@ import dev.ordeal.history.MalformedHistoryException;
 import dev.ordeal.history.RandomHistories;
 import dev.ordeal.testing.PropertyTests;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class JepsenEdnTest {
   private static final History READ = History.parse("p0 invoke read\np0 ok read 3");
 

@@ -153,7 +153,7 @@ final class Simulation {
         return;
       }
       waiting.set(chosen, waiting.get(waiting.size() - 1));
-      waiting.remove(waiting.size() - 1);
+      waiting.removeLast();
       op.phase = Phase.EFFECTIVE;
       op.dueEnd = Math.max(op.dueEnd, now + 1 + random.nextLong(LONGEST_NANOS));
       agenda.add(op.dueEnd, slot);
@@ -178,7 +178,7 @@ final class Simulation {
 
   /** Moves a crashed operation to a slot of its own, where it takes effect later. */
   private void deferEffect(long now, Running op) {
-    int slot = freeSlots.isEmpty() ? slot() : freeSlots.remove(freeSlots.size() - 1);
+    int slot = freeSlots.isEmpty() ? slot() : freeSlots.removeLast();
     Running ghost = slots.get(slot);
     ghost.begin(op.f, op.input);
     ghost.fate = Fate.LATE;

@@ -28,9 +28,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests files in which a client continues after a timeout, and many times are equal. */
+@Tag("ci")
 class ContinuedClientsTest {
   private static Verdict check(String text, Model<?> model) throws IOException {
     var in = new ByteArrayInputStream(text.getBytes(UTF_8));

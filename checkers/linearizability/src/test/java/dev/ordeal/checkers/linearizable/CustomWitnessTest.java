@@ -23,12 +23,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Plants one wrong result in histories of random custom models. The anomaly must mark it, and give
  * a reason that holds in the whole history, as a search of all its orders shows.
  */
+@Tag("ci")
 class CustomWitnessTest {
   private static final int STATES = 5;
 

@@ -27,12 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the linearizability checker agrees with brute force on random histories, that its
  * linearizations can be replayed, and that its witnesses are not linearizable.
  */
+@Tag("ci")
 class DifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(2_000);
 

@@ -254,7 +254,7 @@ class MinimalWitnessTest {
                 .filter(op -> !op.type().completes())
                 .map(Op::index)
                 .toList());
-    kept.remove(n);
+    kept.remove(/* index */ n);
     List<Operation> all = history.operations().toList();
     return IntStream.range(0, 1 << all.size())
         .mapToObj(subset ->

@@ -116,7 +116,7 @@ class StructuresTest {
       }
       ops.add(end.withTime(begin + random.nextInt(longest)));
     }
-    ops.sort(Comparator.comparing(Op::time).thenComparing(op -> op.type() != Type.INVOKE));
+    ops.sort(Comparator.comparingLong(Op::time).thenComparing(op -> op.type() != Type.INVOKE));
     return History.of(ops);
   }
 
@@ -348,7 +348,7 @@ class StructuresTest {
     public Object anyResult(Random random, Op op) {
       return switch (op.f()) {
         case "acquire" -> {
-          long token = 1 + random.nextInt(4);
+          long token = 1L + random.nextInt(4);
           tokens.put(op.process(), token);
           yield Map.of("token", token);
         }

@@ -56,7 +56,7 @@ record Accuracy(long within) {
   private Verdict neverPolled(String observer) {
     return Verdict.unknown(
         Gap.Cause.FINAL_STATE_UNKNOWN,
-        ("%s did not respond more than %s s after the final heal: raise Trial.recovery")
+        "%s did not respond more than %s s after the final heal: raise Trial.recovery"
             .formatted(observer, within / 1e9));
   }
 
@@ -79,7 +79,7 @@ record Accuracy(long within) {
     var witness =
         Stream.of(heal, sign.invocation(), sign.completion(), last.invocation(), last.completion())
             .distinct()
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList();
     return new Anomaly("suspected-for-ever", because, witness);
   }

@@ -230,6 +230,6 @@ record LeaderInTheEnd(long within) {
   }
 
   private String seconds() {
-    return within / 1_000_000 / 1e3 + " s";
+    return Duration.ofNanos(within).toMillis() / 1e3 + " s";
   }
 }

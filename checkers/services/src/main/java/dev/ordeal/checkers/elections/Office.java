@@ -70,7 +70,7 @@ record Office(PollResult first, PollResult last) {
       }
     }
     offices.addAll(open.values());
-    offices.sort(Comparator.comparing(office -> office.first.completion().index()));
+    offices.sort(Comparator.comparingInt(office -> office.first.completion().index()));
     return offices;
   }
 

@@ -95,7 +95,7 @@ record PollResult(
     return results
         .flatMap(result -> Stream.of(result.invocation, result.completion))
         .distinct()
-        .sorted(Comparator.comparing(Op::index))
+        .sorted(Comparator.comparingInt(Op::index))
         .toList();
   }
 }

@@ -207,7 +207,7 @@ final class FreedByStaleRelease {
     List<Op> witness =
         Stream.of(shown.grant(), shown.release(), shown.next())
             .flatMap(op -> Stream.of(history.invocation(op), op))
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList();
     return new Anomaly("release-by-non-owner", because, witness);
   }

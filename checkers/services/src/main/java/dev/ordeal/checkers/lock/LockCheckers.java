@@ -189,7 +189,7 @@ public final class LockCheckers {
       }
     }
     return Stream.concat(witness.stream(), faults.stream())
-        .sorted(Comparator.comparing(Op::index))
+        .sorted(Comparator.comparingInt(Op::index))
         .toList();
   }
 }

@@ -38,7 +38,7 @@ final class ReleaseWitness {
         Stream.concat(
                 witness.stream(), releases.flatMap(op -> Stream.of(history.invocation(op), op)))
             .distinct()
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList();
     return Suspects.withWitness(anomaly, all);
   }

@@ -147,7 +147,7 @@ final class TokenLaws {
             .flatMap(Optional::stream)
             .flatMap(op -> both(op).stream())
             .distinct()
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList();
     return Optional.of(new Anomaly(name, because, witness));
   }

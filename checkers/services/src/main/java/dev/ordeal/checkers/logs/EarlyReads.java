@@ -35,15 +35,13 @@ final class EarlyReads {
   /** An operation that both sends and polls. Mutable. */
   private static final class Transaction {
     final int vertex;
-    final int invocation;
     final List<Read> reads = new ArrayList<>();
 
     /** The read, of this transaction or of one that it depends on, whose record was sent last. */
     @Nullable Read latest;
 
-    Transaction(int vertex, int invocation) {
+    Transaction(int vertex) {
       this.vertex = vertex;
-      this.invocation = invocation;
     }
   }
 
@@ -91,7 +89,7 @@ final class EarlyReads {
   }
 
   private void add(int invocation) {
-    var transaction = new Transaction(byInvocation.size(), invocation);
+    var transaction = new Transaction(byInvocation.size());
     for (Read read : reads(history.partner(invocation))) {
       if (read.writer() == invocation) {
         precommitted("in the transaction that sent it", List.of(read));

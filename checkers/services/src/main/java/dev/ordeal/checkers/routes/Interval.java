@@ -15,7 +15,8 @@ record Interval(long begin, long end) {
   List<Interval> without(List<Interval> others) {
     var parts = new ArrayList<Interval>();
     long since = begin;
-    for (Interval other : others.stream().sorted(Comparator.comparing(Interval::begin)).toList()) {
+    for (Interval other :
+        others.stream().sorted(Comparator.comparingLong(Interval::begin)).toList()) {
       if (Math.min(other.begin, end) > since) {
         parts.add(new Interval(since, Math.min(other.begin, end)));
       }

@@ -103,7 +103,7 @@ record Reachability(Mesh mesh, long within) {
   private static Anomaly anomaly(Silence silence) {
     Pair pair = silence.route.pair();
     String because =
-        ("%s could not reach %s for %.1f s (%d attempts), although the path %s was intact")
+        "%s could not reach %s for %.1f s (%d attempts), although the path %s was intact"
             .formatted(
                 pair.from(),
                 pair.to(),
@@ -122,7 +122,7 @@ record Reachability(Mesh mesh, long within) {
                 broken,
                 Stream.of(
                     first.invocation(), first.completion(), last.invocation(), last.completion()))
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList();
     return new Anomaly("unreachable", because, witness);
   }

@@ -79,7 +79,7 @@ public final class RouteCheckers {
     if (unknownNode.isPresent()) {
       return Verdict.unknown(
           Gap.Cause.UNREADABLE_HISTORY,
-          ("node %s is in none of the links, which connect %s: use the cluster's node names")
+          "node %s is in none of the links, which connect %s: use the cluster's node names"
               .formatted(unknownNode.get(), reachability.mesh().neighbours().keySet()));
     }
     var parts = new LinkedHashMap<String, Verdict>();

@@ -49,7 +49,7 @@ record CacheStaleness(long most) {
     if (tried == 0) {
       return Verdict.unknown(
           Gap.Cause.NOTHING_TO_CHECK,
-          ("no key was read more than %s s after it was written: run the trial for longer")
+          "no key was read more than %s s after it was written: run the trial for longer"
               .formatted(most / 1e9));
     }
     String reason = "no read exceeds the staleness bound";

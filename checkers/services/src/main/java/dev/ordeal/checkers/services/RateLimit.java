@@ -43,7 +43,7 @@ record RateLimit(long limit, long window) {
     if (most.size() > limit) {
       var shown = most.subList(0, (int) limit + 1);
       String because =
-          ("%d requests were admitted within %.3f s, but the limit is %d per %.3f s")
+          "%d requests were admitted within %.3f s, but the limit is %d per %.3f s"
               .formatted(most.size(), (end(most) - begin(most)) / 1e9, limit, window / 1e9);
       return Verdict.of(
           List.of(new Anomaly("limit-exceeded", because, ClientOperation.witness(shown.stream()))));
@@ -53,7 +53,7 @@ record RateLimit(long limit, long window) {
       return Verdict.unknown(Gap.Cause.NOTHING_TO_CHECK, missing.get());
     }
     String reason =
-        ("at most %d requests were definitely admitted in one window; the limit is %d")
+        "at most %d requests were definitely admitted in one window; the limit is %d"
             .formatted(most.size(), limit);
     return new Verdict(Validity.VALID, List.of(), reason, Evidence.none(), Map.of(), Map.of())
         .withStats(Map.of("passed", (long) passed.size(), "most", (long) most.size()));
@@ -123,7 +123,7 @@ record RateLimit(long limit, long window) {
   private List<ClientOperation> most(List<ClientOperation> requests) {
     long span =
         window - Thresholds.CLOCK_ROUNDING.toNanos() - window / Thresholds.CLOCK_SLEW_DIVISOR;
-    var byEnd = requests.stream().sorted(Comparator.comparing(RateLimit::completed)).toList();
+    var byEnd = requests.stream().sorted(Comparator.comparingLong(RateLimit::completed)).toList();
     var begins = new PriorityQueue<Long>();
     int ended = 0;
     int most = 0;

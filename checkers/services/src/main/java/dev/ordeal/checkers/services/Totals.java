@@ -44,7 +44,7 @@ final class Totals {
   }
 
   private void settle() {
-    entries.sort(Comparator.comparing(Entry::time));
+    entries.sort(Comparator.comparingLong(Entry::time));
     sums = new long[entries.size() + 1];
     for (int i = 0; i < entries.size(); i++) {
       sums[i + 1] = sums[i] + entries.get(i).amount;

@@ -134,7 +134,7 @@ public final class Convergence implements Checker {
     for (Holding one : holdings) {
       if (first != null && !Objects.equals(one.version, first.version)) {
         String because =
-            ("%s has version %s of the ring, but %s has version %s, after the final heal")
+            "%s has version %s of the ring, but %s has version %s, after the final heal"
                 .formatted(first.node, first.version, one.node, one.version);
         return Optional.of(
             Anomaly.of("divergent-ring", because, shown(first, Map.of()), shown(one, Map.of())));
@@ -175,7 +175,7 @@ public final class Convergence implements Checker {
             holdings.stream().filter(one -> one.entries.containsKey(key.getKey())).toList();
         holders.forEach(one -> who.add(one.node));
         String because =
-            ("key %s is stored only on %s after the final heal, but other keys have %d replicas")
+            "key %s is stored only on %s after the final heal, but other keys have %d replicas"
                 .formatted(key.getKey(), String.join(", ", who), most);
         return Optional.of(divergent(because, key.getKey(), List.copyOf(holdings)));
       }
@@ -191,7 +191,7 @@ public final class Convergence implements Checker {
         Object other = first == null ? root.getValue() : first.roots.get(root.getKey());
         if (first != null && !Objects.equals(other, root.getValue())) {
           String because =
-              ("the Merkle root of range %s is %s on %s, but %s on %s, after the final heal")
+              "the Merkle root of range %s is %s on %s, but %s on %s, after the final heal"
                   .formatted(root.getKey(), other, first.node, root.getValue(), one.node);
           return Optional.of(
               Anomaly.of(

@@ -125,7 +125,7 @@ final class LostWrites implements Checker {
     var findings = new Findings();
     misses.stream()
         .filter(miss -> isHealed || miss.name().equals("lost-write"))
-        .sorted(Comparator.comparing(miss -> miss.updates.writers(miss.read).size()))
+        .sorted(Comparator.comparingInt(miss -> miss.updates.writers(miss.read).size()))
         .forEach(miss -> findings.add(miss.key, miss.name(), () -> anomaly(miss, finals)));
     if (!findings.isEmpty()) {
       return findings.verdict();
@@ -160,7 +160,7 @@ final class LostWrites implements Checker {
     var reads =
         Stream.concat(miss.right.stream(), Stream.of(read))
             .flatMap(one -> Stream.of(one.invoke(), one.response()));
-    var witness = Stream.concat(writes, reads).sorted(Comparator.comparing(Op::index)).toList();
+    var witness = Stream.concat(writes, reads).sorted(Comparator.comparingInt(Op::index)).toList();
     return new Anomaly(miss.name(), because, witness, List.of(), read.response());
   }
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class ActionCheckersTest {
   private static final Declaration STOCK = new Declaration("stock", ALWAYS, "");
   private static final Declaration CACHE = new Declaration("cache", EVENTUALLY, "");
@@ -61,7 +62,6 @@ class ActionCheckersTest {
 
   /** The oracle tries both explanations of an action: that it took effect, and that it did not. */
   @Test
-  @Tag("ci")
   void every_steady_state_is_valid_exactly_if_the_definition_allows_it() {
     var rules = List.of(EXACTLY_ONCE, AT_LEAST_ONCE, AT_MOST_ONCE);
     for (Op.Type outcome : List.of(OK, FAIL, INFO)) {

@@ -166,7 +166,7 @@ class LogDifferentialTest {
             if (random.nextBoolean()) {
               view.add(random.nextInt(4));
             } else {
-              view.remove((Integer) random.nextInt(4));
+              view.remove(/* element */ (Integer) random.nextInt(4));
             }
           }
           List<?> result =

@@ -89,7 +89,7 @@ final class RandomFlow {
   }
 
   private void addSample(String last) {
-    long token = 5_000 + requests.size();
+    long token = 5_000L + requests.size();
     var attempts = new LinkedHashMap<String, List<Type>>();
     path(last).forEach(kind -> attempts.put(kind, List.of(Type.OK, Type.OK)));
     if (!last.equals("book")) {
@@ -102,7 +102,7 @@ final class RandomFlow {
   }
 
   private void addEntity() {
-    long token = 5_000 + requests.size();
+    long token = 5_000L + requests.size();
     var attempts = new LinkedHashMap<String, List<Type>>();
     String last = "";
     boolean hasId = ids == Ids.CHOSEN || random.nextInt(10) > 0;

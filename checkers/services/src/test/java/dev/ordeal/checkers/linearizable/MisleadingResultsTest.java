@@ -200,7 +200,7 @@ class MisleadingResultsTest {
           continue;
         }
         int first = model.equals("fifo-queue") ? 0 : held.indexOf(Collections.min(held));
-        Integer value = held.remove(model.equals("stack") ? held.size() - 1 : first);
+        Integer value = held.remove(/* index */ model.equals("stack") ? held.size() - 1 : first);
         text.append("p%d invoke %s %s\n".formatted(p, take, form.formatted("nil")));
         if (isSeen) {
           text.append("p%d ok %s %s\n".formatted(p, take, form.formatted(value)));

@@ -133,7 +133,7 @@ class OffsetLogDifferentialTest {
       ops.add(begun.withTime(1_000 + call.begin));
       ops.add(ended.withTime(1_000 + call.end));
     }
-    ops.sort(Comparator.comparing(Op::time));
+    ops.sort(Comparator.comparingLong(Op::time));
     var history = History.builder();
     ops.forEach(history::add);
     return history.build();

@@ -137,7 +137,7 @@ class RouteDifferentialTest {
     var after =
         tries.stream()
             .filter(one -> fault.kills && one.from == fault.node && one.begin > fault.to + 1)
-            .sorted(Comparator.comparing(Try::end))
+            .sorted(Comparator.comparingInt(Try::end))
             .toList();
     if (after.isEmpty() || after.get(0).result != Result.REFUSED) {
       return fault.to + 1;

@@ -212,7 +212,7 @@ class LostWritesTest {
     int updates = 1 + random.nextInt(5);
     long last = 0;
     for (int i = 0; i < updates; i++) {
-      long begin = 1 + random.nextInt(12);
+      long begin = 1L + random.nextInt(12);
       long end = begin + 1 + random.nextInt(8);
       var type = random.nextInt(4) == 0 ? Type.INFO : Type.OK;
       List<Object> value = List.of(7, 1 + random.nextInt(4));
@@ -220,7 +220,7 @@ class LostWritesTest {
       ops.add(new Op(Op.UNPLACED, end, i, type, "write", value, null));
       last = Math.max(last, end);
     }
-    long heal = 1 + random.nextInt((int) last);
+    long heal = 1L + random.nextInt((int) last);
     ops.add(new Op(Op.UNPLACED, heal, Op.NEMESIS, Type.INVOKE, "heal", null, null));
     ops.add(new Op(Op.UNPLACED, heal, Op.NEMESIS, Type.INFO, "heal", null, null));
     int reads = 1 + random.nextInt(2);
@@ -232,7 +232,7 @@ class LostWritesTest {
       ops.add(new Op(Op.UNPLACED, begin, 10 + i, Type.INVOKE, "read", result, null));
       ops.add(new Op(Op.UNPLACED, begin + 30, 10 + i, Type.OK, "read", result, null));
     }
-    ops.sort(Comparator.comparing(Op::time));
+    ops.sort(Comparator.comparingLong(Op::time));
     return History.of(ops);
   }
 

@@ -36,7 +36,7 @@ final class Conflicts {
       IntStream.range(1, others + 1)
           .filter(set -> (set & ~others) == 0 && Integer.bitCount(set) > 1)
           .boxed()
-          .sorted(Comparator.comparing(Integer::bitCount))
+          .sorted(Comparator.comparingInt(Integer::bitCount))
           .filter(set -> found.stream().noneMatch(less -> (less & set) == less))
           .forEachOrdered(this::test);
     }

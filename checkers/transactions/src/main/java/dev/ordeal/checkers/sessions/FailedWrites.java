@@ -41,7 +41,7 @@ final class FailedWrites {
     }
     var witness = new ArrayList<>(List.of(failed, invoke, read));
     history.completion(failed).ifPresent(witness::add);
-    witness.sort(Comparator.comparing(Op::index));
+    witness.sort(Comparator.comparingInt(Op::index));
     return new Anomaly(
         "aborted-read",
         "p%d read %s, but the only write of that value, by p%d, failed (G1a)"

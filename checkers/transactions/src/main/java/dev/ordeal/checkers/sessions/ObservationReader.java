@@ -108,7 +108,7 @@ final class ObservationReader {
         writer[written] == NO_OPERATION
             ? "it is the initial value"
             : "also by " + history.get(invocation[writer[written]]);
-    return ("%s writes a value that is written twice (%s), so reads of it are ambiguous: write")
+    return "%s writes a value that is written twice (%s), so reads of it are ambiguous: write"
             .formatted(history.get(at), who)
         + " each value only once per key";
   }

@@ -107,7 +107,7 @@ record RegisterObservations(
       ops.add(invoke);
       history.completion(invoke).ifPresent(ops::add);
     }
-    ops.sort(Comparator.comparing(Op::index));
+    ops.sort(Comparator.comparingInt(Op::index));
     return List.copyOf(ops);
   }
 

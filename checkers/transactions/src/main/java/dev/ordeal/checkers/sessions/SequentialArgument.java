@@ -42,7 +42,7 @@ final class SequentialArgument {
   /** Returns the argument, one line per step. Saturation must find a cycle in the operations. */
   static String of(RegisterObservations observed) {
     if (observed.operations() > MOST_REPORTED) {
-      return ("the sessions' reads imply that an operation comes before itself, through %d others")
+      return "the sessions' reads imply that an operation comes before itself, through %d others"
           .formatted(observed.operations() - 1);
     }
     var program = new Program(observed);

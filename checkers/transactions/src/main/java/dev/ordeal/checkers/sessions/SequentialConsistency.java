@@ -167,7 +167,7 @@ public final class SequentialConsistency extends RegisterChecker {
     String because =
         hasCycle(witness)
             ? SequentialArgument.of(witness)
-            : ("no order of these %d operations explains the values that the sessions read")
+            : "no order of these %d operations explains the values that the sessions read"
                 .formatted(operations.size());
     return new Anomaly(ANOMALY, because, witness.ops(operations));
   }

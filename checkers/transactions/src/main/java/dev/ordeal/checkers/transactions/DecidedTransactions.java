@@ -155,12 +155,12 @@ final class DecidedTransactions implements Checker {
   private static Anomaly inDoubt(History history, Op heal, Object id, Op first, Op last) {
     return new Anomaly(
         "in-doubt-for-ever",
-        ("transaction %s is in doubt at p%d's node from %s to %s, after the final heal")
+        "transaction %s is in doubt at p%d's node from %s to %s, after the final heal"
             .formatted(
                 id, first.process(), Notation.moment(first.time()), Notation.moment(last.time())),
         List.of(heal, history.invocation(first), first, history.invocation(last), last).stream()
             .distinct()
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList());
   }
 }

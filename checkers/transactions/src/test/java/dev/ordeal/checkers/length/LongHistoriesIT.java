@@ -80,7 +80,7 @@ class LongHistoriesIT {
       history.add(transaction(i, (i + 1) % MANY, null).withProcess(i));
     }
     for (int i = 0; i < MANY; i++) {
-      long next = (i + 1) % MANY;
+      long next = (i + 1L) % MANY;
       history.add(
           transaction(i, next, null)
               .ok(transaction(i, next, List.of(next)).value())

@@ -13,12 +13,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests that the session guarantee checker, which uses a constraint graph, agrees with the textbook
  * definitions on random histories, and that its witnesses are correct and minimal.
  */
+@Tag("ci")
 class SessionDifferentialTest {
   private static final int HISTORIES = PropertyTests.cases(3_000);
   private static final Set<Guarantee> ALL = EnumSet.allOf(Guarantee.class);

@@ -193,7 +193,7 @@ class BankTest {
       for (int i = 0; i < 8; i++) {
         String from = List.of("a", "b", "c").get(random.nextInt(3));
         String to = from.equals("a") ? "b" : "a";
-        long amount = 1 + random.nextInt(40);
+        long amount = 1L + random.nextInt(40);
         if (random.nextBoolean()) {
           balances.merge(from, -amount, Long::sum);
           balances.merge(to, amount, Long::sum);

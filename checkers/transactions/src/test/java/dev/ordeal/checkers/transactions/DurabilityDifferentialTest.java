@@ -83,7 +83,7 @@ class DurabilityDifferentialTest {
     for (int step = 0; writers.size() < 5 || !open.isEmpty(); step++) {
       if (writers.size() < 5 && (open.isEmpty() || random.nextBoolean())) {
         var writer = new Writer();
-        writer.id = writers.size() + 2;
+        writer.id = writers.size() + 2L;
         writer.keys = random.nextBoolean() ? KEYS : List.of(KEYS.get(random.nextInt(2)));
         writer.readKey = KEYS.get(random.nextInt(2));
         writer.begin = step;

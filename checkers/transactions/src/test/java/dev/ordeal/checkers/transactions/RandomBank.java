@@ -60,7 +60,7 @@ final class RandomBank {
     }
     int from = random.nextInt(ACCOUNTS.size());
     int to = (from + 1 + random.nextInt(ACCOUNTS.size() - 1)) % ACCOUNTS.size();
-    long amount = 1 + random.nextInt(9);
+    long amount = 1L + random.nextInt(9);
     return Op.invoke(
         "transfer", Map.of("from", ACCOUNTS.get(from), "to", ACCOUNTS.get(to), "amount", amount));
   }

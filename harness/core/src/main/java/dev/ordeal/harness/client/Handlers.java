@@ -90,8 +90,7 @@ public final class Handlers implements Client {
   public Handlers every(Duration interval, Callable<?> task) {
     var timer = Executors.newSingleThreadScheduledExecutor(BackgroundThread::new);
     long nanos = interval.toNanos();
-    var unused =
-        timer.scheduleWithFixedDelay(() -> tried(task), nanos, nanos, TimeUnit.NANOSECONDS);
+    var _ = timer.scheduleWithFixedDelay(() -> tried(task), nanos, nanos, TimeUnit.NANOSECONDS);
     return new Handlers(byF, closing, Stream.concat(timers.stream(), Stream.of(timer)).toList());
   }
 

@@ -77,7 +77,7 @@ public final class TcpRpc implements Rpc {
         RpcLoop.shared()
             .timer()
             .schedule(() -> used.giveUp(request, timeout), timeout.toNanos(), TimeUnit.NANOSECONDS);
-    request.response().whenComplete((response, failure) -> timer.cancel(false));
+    var _ = request.response().whenComplete((response, failure) -> timer.cancel(false));
     return request.response().minimalCompletionStage();
   }
 

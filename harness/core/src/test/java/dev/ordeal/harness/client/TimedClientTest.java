@@ -11,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests the timeout that {@link Outcomes} imposes on clients whose libraries can block forever. */
 @Timeout(20)
+@Tag("ci")
 class TimedClientTest {
   private static final Op WRITE = Op.invoke("write", 1).withProcess(0);
   private static final Op READ = Op.invoke("read").withProcess(0);

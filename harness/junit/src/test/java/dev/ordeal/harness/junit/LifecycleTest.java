@@ -10,6 +10,7 @@ import dev.ordeal.results.StoredRun;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -20,6 +21,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  * Tests that the extension gives every kind of JUnit test (inherited, nested, parameterized,
  * repeated, dynamic, parallel) its own trial, run and cluster.
  */
+@Tag("ci")
 class LifecycleTest {
   private static final String STORE = "ordeal.results";
 

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.platform.testkit.engine.Events;
  * Tests {@link OrdealExtension} by running the classes in {@link Samples} and inspecting the
  * results that JUnit reports.
  */
+@Tag("ci")
 class OrdealExtensionTest {
   private static final String STORE = "ordeal.results";
 

@@ -17,11 +17,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
+@Tag("ci")
 class ClientProgramTest {
   @TempDir private Path folder;
 
@@ -62,7 +64,7 @@ class ClientProgramTest {
         var gate = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
         var client = ClientProgram.connector(ofSeconds(60)).connect(cluster.nodes().get(0));
         var gone = new Socket()) {
-      var unused = ((AsyncClient) client).begin(Op.invoke("wait", (long) gate.getLocalPort()));
+      var _ = ((AsyncClient) client).begin(Op.invoke("wait", (long) gate.getLocalPort()));
       Socket waiting = gate.accept();
       gone.connect(cluster.nodes().get(0).address());
       gone.getOutputStream()

@@ -222,7 +222,7 @@ class ProcessFailuresTest extends Matrix {
       field.setAccessible(true);
       ((ToxiproxyServer) field.get(links)).close();
     } catch (ReflectiveOperationException renamed) {
-      throw new AssertionError(renamed);
+      throw new LinkageError(renamed.getMessage(), renamed);
     }
   }
 

@@ -70,11 +70,11 @@ public abstract class ClockConformance extends Conformance {
 
   @Test
   void a_clock_stays_wrong_over_a_restart_and_is_healed_at_once() throws Exception {
-    var unused = clocks.bump(n1, OFFSET.negated());
+    var _ = clocks.bump(n1, OFFSET.negated());
     processes().kill(n1);
     processes().start(n1);
     assertOff(n1, OFFSET.negated());
-    var alsoUnused = clocks.bump(n1, OFFSET);
+    var _ = clocks.bump(n1, OFFSET);
     clocks.heal(n1);
     clocks.heal(n1);
     assertOff(n1, Duration.ZERO);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Tests the outcome of a trial whose checker or observer fails. */
+@SuppressWarnings("ModifiedButNotUsed") // A checker fills the heap.
 class CheckerFailuresTest extends Matrix {
 
   static Stream<Failure> failures() {

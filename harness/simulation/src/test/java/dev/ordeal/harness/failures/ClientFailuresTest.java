@@ -139,6 +139,7 @@ class ClientFailuresTest extends Matrix {
             "this generator is broken"));
   }
 
+  @SuppressWarnings("TypeParameterUnusedInFormals") // It always throws.
   private static <T> T broken(String why) {
     throw new IllegalStateException(why);
   }

@@ -29,7 +29,7 @@ public final class StallingNode implements SimulatedNode {
       newHost.disk().write("started", Map.of("once", true));
       newHost.disk().sync(() -> {});
     } else {
-      var unused = newHost.after(stall, () -> serves = true);
+      var _ = newHost.after(stall, () -> serves = true);
     }
   }
 

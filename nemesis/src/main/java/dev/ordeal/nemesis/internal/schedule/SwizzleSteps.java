@@ -47,7 +47,7 @@ record SwizzleSteps(
   }
 
   private long plannedStart(long round) {
-    long period = Math.max(swizzle.period().toNanos(), 2 * size * swizzle.step().toNanos());
+    long period = Math.max(swizzle.period().toNanos(), 2L * size * swizzle.step().toNanos());
     return swizzle.calm().toNanos() + period * round;
   }
 

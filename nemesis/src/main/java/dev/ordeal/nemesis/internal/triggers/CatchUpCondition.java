@@ -221,6 +221,7 @@ public final class CatchUpCondition implements Condition {
       return isWriting ? fire("") : Optional.of(SLOW_SYNC);
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // Only the polling thread writes.
     private void countWrite() {
       count++;
       sinceTraffic += isConnected ? 1 : 0;

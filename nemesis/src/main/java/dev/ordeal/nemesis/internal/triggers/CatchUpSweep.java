@@ -63,7 +63,8 @@ public final class CatchUpSweep {
             steps.add(kind + " #" + count);
           }
         }
-        boolean isNew = mark("after ", previous) | mark("before ", steps);
+        boolean isNew = mark("after ", previous);
+        isNew |= mark("before ", steps);
         previous = steps;
         position += steps.isEmpty() ? 0 : 1;
         return isNew ? Choice.CRASH : steps.isEmpty() ? Choice.PASS_ROUTINE : Choice.PASS;

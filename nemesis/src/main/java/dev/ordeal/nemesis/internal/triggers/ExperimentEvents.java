@@ -179,8 +179,9 @@ public final class ExperimentEvents {
                   .orElse(Map.of());
           return all.stream()
               .max(
-                  Comparator.comparing((Node node) -> Collections.frequency(receivers, node.name()))
-                      .thenComparing(node -> received(requests, node, service)));
+                  Comparator.comparingInt(
+                          (Node node) -> Collections.frequency(receivers, node.name()))
+                      .thenComparingLong(node -> received(requests, node, service)));
         });
   }
 

@@ -361,7 +361,7 @@ public final class PointSweeper implements Condition, Nemesis {
                                     SweepOrder.anyNumber(state.point.file()), one.due().kind)))))
         .sorted(
             Comparator.comparing((PointFault one) -> one.point().isAtStart())
-                .thenComparing(PointFault::rank))
+                .thenComparingInt(PointFault::rank))
         .toList();
   }
 

@@ -15,9 +15,11 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class SlowInjectionTest {
   private static final Set<Link> LINKS = Set.of(new Link("clients", "n1"));
   private static final ProbeResult PROBED = new ProbeResult(true, "refused");

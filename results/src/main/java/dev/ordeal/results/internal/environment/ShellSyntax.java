@@ -33,7 +33,7 @@ public enum ShellSyntax {
    * unless the whole argument is quoted, and cmd knows only double quotes.
    */
   WINDOWS {
-    /** No form of a dollar sign or backtick works in both shells, so PowerShell is preferred. */
+    /* No form of a dollar sign or backtick works in both shells, so PowerShell is preferred. */
     @Override
     public String quote(String text) {
       if (WINDOWS_PLAIN.matcher(text).matches()) {
@@ -49,7 +49,7 @@ public enum ShellSyntax {
       return quote("-D" + name + "=" + value);
     }
 
-    /** The shells set variables differently, but both can start cmd. */
+    /* The shells set variables differently, but both can start cmd. */
     @Override
     public String withVariables(Map<String, String> variables, String command) {
       var script = new StringBuilder();

@@ -7,6 +7,7 @@ public final class Tty {
   private Tty() {}
 
   /** Returns whether the standard streams are a terminal. */
+  @SuppressWarnings("SystemConsoleNull") // Since JDK 25, it is null again without a terminal.
   public static boolean isAttached() {
     Console console = System.console();
     return console != null && console.isTerminal();

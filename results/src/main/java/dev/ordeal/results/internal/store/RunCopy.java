@@ -93,7 +93,7 @@ final class RunCopy {
       files =
           all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
               .filter(file -> !file.endsWith(RunFiles.ROOM))
-              .sorted(Comparator.comparing(file -> ESSENTIAL.indexOf(name(file))))
+              .sorted(Comparator.comparingInt(file -> ESSENTIAL.indexOf(name(file))))
               .toList();
     }
     // These were rendered from the earlier state of the run.

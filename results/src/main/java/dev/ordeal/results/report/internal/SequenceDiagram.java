@@ -105,7 +105,9 @@ public final class SequenceDiagram {
     for (Change failure : past.failure().stream().toList()) {
       String text = "assertion failed: " + ValueText.escape(failure.text(), WIDTH);
       var step = failure.step();
-      show(DiagramItem.event(Kind.VIOLATION, step.time(), step.order(), failure.node(), text));
+      show(
+          DiagramItem.event(
+              Kind.VIOLATION, step.time(), (double) step.order(), failure.node(), text));
     }
     if (past.invocations().isEmpty() && past.failure().isEmpty()) {
       anomaly.witness().forEach(op -> witnessTimes.add(op.time()));
@@ -217,7 +219,9 @@ public final class SequenceDiagram {
       long time = change.step().time();
       if (time > 0 && time <= past.end() && !change.isFailure() && !faultTimes.contains(time)) {
         String text = change.node() + " " + ValueText.escape(change.text(), WIDTH);
-        items.add(DiagramItem.event(Kind.CHANGE, time, change.step().order(), change.node(), text));
+        items.add(
+            DiagramItem.event(
+                Kind.CHANGE, time, (double) change.step().order(), change.node(), text));
         eventTimes.add(time);
       }
     }

@@ -41,7 +41,7 @@ public final class Publisher implements AutoCloseable {
    * two health checks.
    */
   public static void main(String[] args) throws IOException {
-    var unused = new Publisher(args[0], Integer.parseInt(args[1]), args[2]);
+    var _ = new Publisher(args[0], Integer.parseInt(args[1]), args[2]);
     if (args.length > 3) {
       checkHealth(args[2], Duration.ofMillis(Long.parseLong(args[3])));
     }

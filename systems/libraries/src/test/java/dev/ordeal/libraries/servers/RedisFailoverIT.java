@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -165,7 +164,9 @@ class RedisFailoverIT {
             redis -> redis.sync().incr("n"),
             redis -> redis.sync().eval(WRITE, ScriptOutputType.INTEGER),
             redis -> {
-              IntStream.range(0, 500).forEach(any -> redis.async().incr("n"));
+              for (int i = 0; i < 500; i++) {
+                var _ = redis.async().incr("n");
+              }
               return redis.sync().incr("n");
             },
             redis -> {

@@ -154,7 +154,7 @@ public final class FinalReads {
    */
   public <R> Deciding<R> deciding(
       List<R> reads, Function<R, Op> invocation, Predicate<R> isComplete) {
-    Comparator<R> order = Comparator.comparing(read -> invocation.apply(read).index());
+    Comparator<R> order = Comparator.comparingInt(read -> invocation.apply(read).index());
     var finals = reads.stream().filter(read -> isFinal(invocation.apply(read))).sorted(order);
     var byReader = new LinkedHashMap<String, List<R>>();
     var all = finals.toList();

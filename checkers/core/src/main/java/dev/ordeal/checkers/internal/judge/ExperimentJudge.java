@@ -428,7 +428,7 @@ public final class ExperimentJudge {
                 Comparator.comparing((Session one) -> violations(one).anyMatch(worst::contains))
                     .thenComparing(one -> !findings(one).isEmpty())
                     .thenComparing(one -> verdict(one).isPresent())
-                    .thenComparing(one -> one.attempts().size())))
+                    .thenComparingInt(one -> one.attempts().size())))
         .map(Session::number)
         .orElse(1);
   }

@@ -68,7 +68,7 @@ public record ClientProgress(String f, String what, Kind kind) {
   private Verdict check(Requests all, int heal) {
     var clients = new Starvation(all, heal);
     var starved = clients.starved();
-    long late = clients.waiting().size() - starved.size();
+    long late = (long) clients.waiting().size() - starved.size();
     var exemptions = new ArrayList<String>();
     if (kind != Kind.PLAIN && clients.served() > 0 && !starved.isEmpty()) {
       exempt(

@@ -46,7 +46,7 @@ final class Starvation {
         .forEach((process, own) -> (own.hasSuccess() ? served : waiting).put(process, own));
     int unserved = waiting.size();
     positions(Type.INFO).forEach(at -> waiting.remove(history.process(at)));
-    this.retired = unserved - waiting.size();
+    this.retired = (long) unserved - waiting.size();
   }
 
   /** Returns the number of processes that succeeded. */

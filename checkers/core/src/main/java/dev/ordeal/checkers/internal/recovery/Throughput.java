@@ -48,8 +48,8 @@ final class Throughput {
     window =
         (long)
             Math.max(
-                Thresholds.SHORTEST_WINDOW.toNanos(),
-                Math.min(Thresholds.LONGEST_WINDOW.toNanos(), wanted));
+                (double) Thresholds.SHORTEST_WINDOW.toNanos(),
+                Math.min((double) Thresholds.LONGEST_WINDOW.toNanos(), wanted));
     double most = Math.max(beforeFaults(), median());
     if (most > 0) {
       perWindow = OptionalDouble.of(most);

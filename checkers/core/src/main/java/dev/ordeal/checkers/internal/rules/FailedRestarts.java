@@ -84,7 +84,7 @@ public final class FailedRestarts {
       note(start, excuse.get());
     } else if (!others.isEmpty()) {
       String text =
-          ("%s cannot start again, but it may depend on nodes that are also down (%s): it %s")
+          "%s cannot start again, but it may depend on nodes that are also down (%s): it %s"
               .formatted(start.node(), String.join(", ", others), reasonAndLog(start));
       evidence = evidence.and(Evidence.missing(Gap.Cause.NODE_NOT_RECOVERED, start.node(), text));
     } else if (!start.exited() && failed.stream().anyMatch(this::mayBlockOthers)) {

@@ -38,7 +38,7 @@ public record LateMessages(List<AppliedFault> faults) {
         double delay = delay(fault);
         if (delay == 0) {
           // Such a fault keeps a message for any time until its heal.
-          released = Math.max(released, fault.healed().time());
+          released = Math.max(released, (double) fault.healed().time());
         } else if (fault.healed().time() + delay > sent) {
           delays += delay;
         }

@@ -31,11 +31,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the conversion between events and nemesis ops. */
+@Tag("ci")
 class EventCodecTest {
   private static final int SEEDS = 300;
   private static final Map<Class<?>, String> RESULTS =

@@ -85,7 +85,7 @@ record CauseDescriptions(History history, LongFunction<String> clock) {
             .distinct()
             .mapToObj(history::get)
             .toList();
-    Op breaks = completions.stream().max(Comparator.comparing(Op::index)).orElseThrow();
+    Op breaks = completions.stream().max(Comparator.comparingInt(Op::index)).orElseThrow();
     return new Anomaly(name, because, ops, List.of(), breaks);
   }
 }

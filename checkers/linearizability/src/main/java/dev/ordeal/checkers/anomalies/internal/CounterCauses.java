@@ -209,7 +209,7 @@ final class CounterCauses {
     retried.sort(
         Comparator.comparing(
                 (Increment one) -> PossibleSources.isAcknowledged(history, one.invocation))
-            .thenComparing(one -> -duration(one.invocation)));
+            .thenComparingLong(one -> -duration(one.invocation)));
     return retried;
   }
 

@@ -110,7 +110,7 @@ public record ClientOperation(
   /** Returns the invocations and completions of the operations, in history order. */
   public static List<Op> witness(Stream<ClientOperation> operations) {
     // By index: hashing a read of thousands of elements for each of them would be quadratic.
-    var ops = new TreeSet<>(Comparator.comparing(Op::index));
+    var ops = new TreeSet<>(Comparator.comparingInt(Op::index));
     operations
         .flatMap(operation -> Stream.of(operation.invoke, operation.completion))
         .filter(op -> op != null)

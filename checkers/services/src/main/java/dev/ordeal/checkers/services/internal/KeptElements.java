@@ -203,7 +203,7 @@ public record KeptElements(
       ClientOperation add = adds.get(0);
       if (earliest != null && earliest.isBefore(add)) {
         String because =
-            ("%s has %s before %s, but the latter was acknowledged before the former was appended")
+            "%s has %s before %s, but the latter was acknowledged before the former was appended"
                 .formatted(
                     read.who(), Notation.value(add.input()), Notation.value(earliest.input()));
         var witness = ClientOperation.witness(Stream.of(earliest, add, read));

@@ -103,7 +103,7 @@ final class LostElements {
     extra.removeAll(elements(missing));
     for (Object element : extra) {
       String because =
-          ("%s returns %s, whose write was indeterminate, but %s still does not return it %s")
+          "%s returns %s, whose write was indeterminate, but %s still does not return it %s"
               .formatted(
                   state.reader(holding),
                   Notation.value(element),

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests that {@link AnomalyTable} lists every anomaly name that a checker reports, and that
  * docs/reference/anomalies.md matches the table.
  */
+@Tag("ci")
 class AnomalyTableTest {
   private static final int SEEDS = PropertyTests.cases(100);
   private static final Path PAGE = Path.of("..", "..", "docs", "reference", "anomalies.md");

@@ -58,7 +58,7 @@ public final class Crashes {
   public static Anomaly showing(Op crash, Anomaly anomaly) {
     List<Op> witness =
         Stream.concat(anomaly.witness().stream().filter(op -> !op.isNemesis()), Stream.of(crash))
-            .sorted(Comparator.comparing(Op::index))
+            .sorted(Comparator.comparingInt(Op::index))
             .toList();
     return new Anomaly(
         anomaly.name(), anomaly.because(), witness, anomaly.argument(), anomaly.breaks());

@@ -42,7 +42,7 @@ public final class Witness {
   /** Returns an anomaly with these operations, and the faults around the first, as its witness. */
   public static Anomaly of(
       History history, String name, String because, List<Operation> operations) {
-    var shown = new TreeSet<Op>(Comparator.comparing(Op::index));
+    var shown = new TreeSet<Op>(Comparator.comparingInt(Op::index));
     for (Operation operation : operations) {
       shown.add(operation.invoke());
       operation.completion().ifPresent(shown::add);

@@ -49,7 +49,7 @@ class ContainerClocksIT extends ClockConformance {
       var node = dropped.nodes().get(0);
       var itsClocks = dropped.capability(Clocks.class).orElseThrow();
       var itsProcesses = dropped.capability(Processes.class).orElseThrow();
-      var unused = itsClocks.bump(node, Duration.ofHours(1));
+      var _ = itsClocks.bump(node, Duration.ofHours(1));
       itsProcesses.kill(node);
       itsProcesses.start(node);
 

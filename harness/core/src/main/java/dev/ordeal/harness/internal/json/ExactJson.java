@@ -135,6 +135,7 @@ public final class ExactJson {
     return TEXTS.stream().anyMatch(type -> type.isInstance(value)) ? value.toString() : value;
   }
 
+  @SuppressWarnings("JavaUtilDate") // It is the user's value.
   private static String instant(Date date) {
     try {
       return date.toInstant().toString();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
  * and randomly behaving clients.
  */
 @Timeout(120)
+@Tag("ci")
 class FuzzTest {
   private static final Duration LIMIT = Duration.ofMillis(40);
   private static final Duration STRAGGLERS = Duration.ofMillis(30);

@@ -23,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * and interrupts.
  */
 @Timeout(60)
+@Tag("ci")
 class RealTimeTest {
   /** Long enough that only a hung operation exceeds it, even on a busy machine. */
   private static final Duration STRAGGLERS = Duration.ofSeconds(1);

@@ -85,7 +85,7 @@ final class FuseMount implements AutoCloseable {
       companion = launch(command(server.getLocalPort(), volumes, capacityBytes), token);
       var handle = companion.toHandle();
       REAPER.watch(handle);
-      companion.onExit().thenRun(() -> REAPER.forget(handle));
+      var _ = companion.onExit().thenRun(() -> REAPER.forget(handle));
       server.setSoTimeout(100);
       line = accept(server, companion);
       line.setTcpNoDelay(true);
@@ -139,7 +139,7 @@ final class FuseMount implements AutoCloseable {
   }
 
   private ProcessBuilder command(int port, List<String> volumes, long capacityBytes) {
-    long heap = HEAP_MIB + 3 * volumes.size() * capacityBytes / MIB;
+    long heap = HEAP_MIB + 3L * volumes.size() * capacityBytes / MIB;
     var arguments =
         new ArrayList<>(List.of(mountPoint, Integer.toString(port), Long.toString(capacityBytes)));
     arguments.addAll(volumes);

@@ -139,7 +139,7 @@ final class Programs {
     String paths =
         declared.keySet().stream()
             .map(Path::toString)
-            .sorted(Comparator.comparing(String::length).reversed())
+            .sorted(Comparator.comparingInt(String::length).reversed())
             .map(Pattern::quote)
             .collect(Collectors.joining("|"));
     return Pattern.compile("(?<![\\w.-])(?:" + paths + ")(?![\\w.-])")

@@ -73,7 +73,7 @@ final class RemoteProcess {
     log.mark("start %d of %s at %s on %s".formatted(number, node, address, host.name()));
     var next = new Incarnation(number, command, log.size(), new CompletableFuture<>());
     var started = output.expect("started", number);
-    var unused = output.expect("exited", number).thenAccept(code -> exited(next, code));
+    var _ = output.expect("exited", number).thenAccept(code -> exited(next, code));
     var variables = environment.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue());
     String sink = output.hasTerminal() && Terminal.isNeededBy(command) ? "terminal" : "output";
     host.require(

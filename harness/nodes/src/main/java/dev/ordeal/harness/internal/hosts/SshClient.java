@@ -114,7 +114,7 @@ final class SshClient {
     var handle = ssh.toHandle();
     running.add(ssh);
     ReaperHandle.shared().watch(handle);
-    var unused =
+    var _ =
         ssh.onExit()
             .thenRun(() -> {
               running.remove(ssh);

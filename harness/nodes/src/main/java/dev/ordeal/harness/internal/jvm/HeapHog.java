@@ -17,6 +17,8 @@ public final class HeapHog implements Runnable {
 
   private final File lease;
   private Object @Nullable [] retained;
+
+  @SuppressWarnings("UnusedVariable") // It only occupies memory.
   private byte @Nullable [] reserve = new byte[RESERVE];
 
   private HeapHog(File lease) {

@@ -26,7 +26,7 @@ record DirectNode(Node node, ClusterParts parts) implements Node {
   @Override
   public InetSocketAddress address(String port) {
     // Rejects a port that does not exist.
-    var unused = node.address(port);
+    var _ = node.address(port);
     var direct = parts.visit(name()).address(name(), port);
     return new InetSocketAddress(direct.host(), direct.port());
   }

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
+@Tag("ci")
 class JavaCommandTest {
   private static final String CACHE = "ordeal.cache";
 
@@ -79,7 +80,6 @@ class JavaCommandTest {
   }
 
   @Test
-  @Tag("ci")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "class archives need SIGTERM")
   void classes_are_archived_once_and_mapped_regardless_of_system_properties() throws Exception {
     var command = fresh();

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.cluster.PortsConformance;
 import dev.ordeal.harness.cluster.testnode.TwoPortsMain;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ProcessPortsTest extends PortsConformance {
 
   @Override

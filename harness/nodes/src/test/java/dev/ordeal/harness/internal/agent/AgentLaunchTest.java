@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how nodes get the agent, and what remains of it when the harness ends. */
+@Tag("ci")
 class AgentLaunchTest {
   private static final JavaCommand NODE =
       JavaCommand.of(AgentNode.class)
@@ -52,7 +54,7 @@ class AgentLaunchTest {
       var other = on.cluster.nodes().get(1);
       // The hooks are turned off after the self-test, until a point is armed.
       assertThat(on.brokenHooks()).isEmpty();
-      on.arm("before file sync", false, Ending.THROW);
+      var _ = on.arm("before file sync", false, Ending.THROW);
 
       assertThat(on.run(SampleCall.NIO_FORCE, "").outcome()).isEqualTo("java.io.IOException");
       assertThat(folder.resolve("n1.log")).content().contains("-Dusers.option=kept");

@@ -29,6 +29,11 @@ import org.h2.tools.Server;
  * The node on which the agent is tested. Its arguments are its data folder and its address. It
  * reads one command from each connection, and responds with one line.
  */
+@SuppressWarnings({
+  "CatchAndPrintStackTrace",
+  "JavaTimeDefaultTimeZone",
+  "JavaUtilDate"
+}) // It calls every clock of the JDK.
 final class AgentNode {
   static final String READY = "the node listens";
 

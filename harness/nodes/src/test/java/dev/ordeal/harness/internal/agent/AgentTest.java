@@ -158,11 +158,11 @@ class AgentTest {
     int rows = Integer.parseInt(on.send("rows"));
     var lost = new AgentCluster.Result(SITES.get(call), SQLException.class.getName(), false);
 
-    on.arm(point("before", call), true, Ending.THROW);
+    var _ = on.arm(point("before", call), true, Ending.THROW);
     assertThat(on.run(call, REMOTE)).isEqualTo(lost);
     assertThat(on.send("rows")).isEqualTo("" + rows);
 
-    on.arm(point("after", call), true, Ending.THROW);
+    var _ = on.arm(point("after", call), true, Ending.THROW);
     assertThat(on.run(call, REMOTE)).isEqualTo(lost);
     assertThat(on.send("rows")).isEqualTo("" + (rows + 1));
   }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * attach signal would kill it.
  */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class LocalJvmsTest {
   private static final Node N1 = new Nowhere();
   private static final String TICKER = TickerMain.class.getName();

@@ -26,10 +26,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
+@Tag("ci")
 class LinkMeshTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
 
@@ -336,7 +338,7 @@ class LinkMeshTest {
           new LinkLayout() {
             @Override
             public HostPort listen(String from, String to) {
-              return new HostPort("127.0.0.1", offers.remove(0));
+              return new HostPort("127.0.0.1", offers.removeFirst());
             }
 
             @Override

@@ -18,12 +18,14 @@ import java.net.SocketException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the measurement without sock_diag, on the real TCP table of any system. */
+@Tag("ci")
 class TimeWaitTableTest {
   private final TestCalls calls = new TestCalls(any -> false);
   private final OwnPorts node = new OwnPorts();

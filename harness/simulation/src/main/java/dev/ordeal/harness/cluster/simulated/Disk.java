@@ -40,7 +40,7 @@ final class Disk {
   private record Write(long number, String key, PlainMap value) {
     /** Returns the approximate size that this write would have in a file. */
     long bytes() {
-      return key.length() + value.toString().length();
+      return (long) key.length() + value.toString().length();
     }
   }
 

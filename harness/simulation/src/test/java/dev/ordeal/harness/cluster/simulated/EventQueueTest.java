@@ -45,7 +45,7 @@ class EventQueueTest {
     var first =
         model.stream()
             .filter(entry -> entry.time() <= limit)
-            .min(Comparator.comparingLong(Entry::time).thenComparing(Entry::sequence));
+            .min(Comparator.comparingLong(Entry::time).thenComparingInt(Entry::sequence));
     first.ifPresent(model::remove);
     return first.map(Entry::event).orElse(null);
   }

@@ -57,7 +57,7 @@ final class PacketServices {
               + " container");
     } else if (service.kind() != first.kind()) {
       return Optional.of(
-          ("it runs as %s and %s as %s, which share no network. Run all services in the same way")
+          "it runs as %s and %s as %s, which share no network. Run all services in the same way"
               .formatted(service.kind().word(), first.name(), first.kind().word()));
     } else if (service.isHttps()) {
       return Optional.of(

@@ -61,7 +61,7 @@ public final class Caller implements AutoCloseable {
     WORKER.start();
     STARTED.acquireUninterruptibly();
     for (int i = args.length - 1; i >= 2; i--) {
-      var unused = new Caller(args[0], args[1], Integer.parseInt(args[i]));
+      var _ = new Caller(args[0], args[1], Integer.parseInt(args[i]));
     }
     System.out.println("listening");
   }

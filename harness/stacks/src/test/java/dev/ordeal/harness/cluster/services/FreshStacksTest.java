@@ -15,11 +15,13 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testcontainers.containers.GenericContainer;
 
 /** Tests what makes further starts of one stack possible and cheap. */
+@Tag("ci")
 class FreshStacksTest {
   @TempDir private Path folder;
   private final @Nullable String cache = System.getProperty("ordeal.cache");

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that the replicated built-in servers are closed to other machines. */
 @EnabledIf(value = TestHosts.ARE_UP, disabledReason = TestHosts.MISSING)
+@Tag("ci")
 class ReplicatedOnHostsTest {
   private static final List<String> HOSTS = List.of(H1, H2, H3);
 
@@ -38,13 +39,11 @@ class ReplicatedOnHostsTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("ci")
   void an_outsider_cannot_connect_to_postgres() throws IOException {
     assertClosed(Service.postgres("db").replicated(), 2);
   }
 
   @Test
-  @Tag("ci")
   void an_outsider_cannot_connect_to_redis_or_its_sentinels() throws IOException {
     assertClosed(Service.redis("db").replicated(), 6);
   }

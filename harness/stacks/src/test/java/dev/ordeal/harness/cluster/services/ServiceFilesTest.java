@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class ServiceFilesTest {
   @Test
   void a_process_keeps_its_changes_until_its_data_is_erased(@TempDir Path folder)
@@ -47,7 +48,6 @@ class ServiceFilesTest {
   }
 
   @Test
-  @Tag("ci")
   void given_files_survive_a_power_loss(@TempDir Path folder) throws IOException {
     Fuse.required();
     var app = Callers.process("app").withDisks().initialFile("db/rows", "seed").file("conf", "one");

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class StackPacketsTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("ci")
   void processes_of_all_services_share_one_filtered_network() throws IOException {
     var problem = PacketSupport.problem();
     assumeTrue(problem.isEmpty(), problem::orElseThrow);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Tests that a link's certificate is valid for each name by which a sender can reach the service.
  */
+@Tag("ci")
 class TlsNamesIT {
   private static final TlsCertificate SUPPLIED = TlsCertificate.generate();
 
@@ -84,7 +85,6 @@ class TlsNamesIT {
 
   @Test
   @NeedsEngine
-  @Tag("ci")
   void a_container_verifies_each_name_of_a_compose_file() throws IOException {
     String text =
         """

@@ -7,9 +7,11 @@ import dev.ordeal.harness.internal.supervision.LinkMonitor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class UndeclaredHttpTest {
   private static final String REQUEST = "GET / HTTP/1.1\r\nHost: a\r\n\r";
   private static final String TLS_RECORD = "\u0016\u0003\u0001\u0000\u0001";

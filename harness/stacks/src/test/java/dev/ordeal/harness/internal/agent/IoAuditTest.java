@@ -108,7 +108,7 @@ class IoAuditTest {
       throws IOException {
     int before = REQUESTS.get();
 
-    on.arm("before HttpClient.send", false, Ending.THROW);
+    var _ = on.arm("before HttpClient.send", false, Ending.THROW);
     assertThat(on.send(method)).isEqualTo("ConnectException");
     assertThat(REQUESTS).hasValue(before);
 

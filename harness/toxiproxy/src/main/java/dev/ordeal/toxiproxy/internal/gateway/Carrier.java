@@ -69,7 +69,7 @@ final class Carrier implements Closeable {
   /** Closes the connection if the work takes too long. A Unix socket has no timeout of its own. */
   <T> T within(Duration timeout, Work<T> work) throws IOException {
     var done = new CompletableFuture<Boolean>();
-    var unused =
+    var _ =
         done.completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
             .thenAccept(isInTime -> {
               if (!isInTime) {

@@ -68,7 +68,7 @@ public final class Gateway implements AutoCloseable {
       gateway.close();
       throw failure;
     }
-    var unused =
+    var _ =
         gateway.sockets.accept(() -> new Carrier(server.accept()), server::isOpen, gateway::admit);
     return gateway;
   }

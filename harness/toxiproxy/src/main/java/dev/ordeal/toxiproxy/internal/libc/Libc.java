@@ -68,8 +68,11 @@ public final class Libc {
 
   /** Calls poll(2) for one descriptor. */
   public static void poll(MemorySegment request, Duration timeout) {
-    call("poll", request.address(), 1, timeout.toMillis());
-    Reference.reachabilityFence(request);
+    try {
+      call("poll", request.address(), 1, timeout.toMillis());
+    } finally {
+      Reference.reachabilityFence(request);
+    }
   }
 
   /** Sets an integer option of a socket, and returns whether that has worked. */
@@ -110,9 +113,11 @@ public final class Libc {
   }
 
   private static int transfer(String function, int descriptor, MemorySegment data, int flags) {
-    int result = call(function, descriptor, data.address(), data.byteSize(), flags);
-    Reference.reachabilityFence(data);
-    return result;
+    try {
+      return call(function, descriptor, data.address(), data.byteSize(), flags);
+    } finally {
+      Reference.reachabilityFence(data);
+    }
   }
 
   private static int call(String function, long... arguments) {

@@ -92,7 +92,7 @@ public record Planner(SelectedList list, Progress progress) {
                     earlier.isEmpty()
                         || !progress.hasFreshStacks()
                         || list.accepted(one).equals(list.accepted(earlier.get(0))))
-                .sorted(Comparator.comparing(one -> list.accepted(one).size()))
+                .sorted(Comparator.comparingInt(one -> list.accepted(one).size()))
                 .toList();
     if (progress.hasFreshStacks() && overhead.justifiesFreshStack(due.size())) {
       return Optional.empty();

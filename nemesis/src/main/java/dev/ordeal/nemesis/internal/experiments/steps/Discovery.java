@@ -162,7 +162,7 @@ final class Discovery {
                     Duration.ofNanos((now - start) / count)));
           }
         });
-    found.sort(Comparator.comparing(one -> ORDER.indexOf(one.role())));
+    found.sort(Comparator.comparingInt(one -> ORDER.indexOf(one.role())));
     return found;
   }
 

@@ -222,7 +222,7 @@ final class OutageWatch {
         .min(
             Comparator.comparing((View view) -> view.calls.isEmpty())
                 .thenComparing(view -> !view.isServing)
-                .thenComparing(view -> view.longest.length()));
+                .thenComparingLong(view -> view.longest.length()));
   }
 
   private View viewWithout(List<String> lost) {

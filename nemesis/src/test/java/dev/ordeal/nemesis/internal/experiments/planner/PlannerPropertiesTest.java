@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the planner together with the judge, on random catalogues and selections. */
+@Tag("ci")
 class PlannerPropertiesTest {
   private static final int SEEDS = 100;
   private static final List<String> KINDS = List.of("kill", "stop", "lose", "cut", "silence");

@@ -15,8 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class TakeoverTest {
   /** Runs one client, a share of whose writes fail until the failover. */
   private static Takeover measured(long seed, Duration pace, double share, Duration failover) {

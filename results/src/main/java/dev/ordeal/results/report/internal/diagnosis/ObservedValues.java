@@ -29,7 +29,7 @@ final class ObservedValues {
     var held = new HashMap<Integer, Held>();
     invocations.stream()
         .filter(at -> history.outcome(at) == Type.OK)
-        .sorted(Comparator.comparing(history::partner))
+        .sorted(Comparator.comparingInt(history::partner))
         .forEach(at -> {
           int end = history.partner(at);
           List<String> texts = values.after(read.at(end));

@@ -67,7 +67,7 @@ final class PageLogs {
 
   private static List<List<Object>> plain(List<Line> lines) {
     var sorted = new ArrayList<>(lines);
-    sorted.sort(Comparator.comparing(Line::nanos).thenComparing(Line::number));
+    sorted.sort(Comparator.comparingLong(Line::nanos).thenComparingLong(Line::number));
     return sorted.stream()
         .map(line ->
             List.<Object>of(PageOps.micros(line.nanos()), ValueText.message(line.text(), WORDS)))

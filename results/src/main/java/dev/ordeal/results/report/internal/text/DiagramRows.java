@@ -258,7 +258,8 @@ public final class DiagramRows {
     if (received.time() > past.end()) {
       return Arrow.IN_FLIGHT;
     }
-    var receipt = DiagramItem.event(Kind.MESSAGE, received.time(), received.order(), "", "");
+    var receipt =
+        DiagramItem.event(Kind.MESSAGE, received.time(), (double) received.order(), "", "");
     int arrival = row;
     for (int at = row + 1; at < lines.size(); at++) {
       for (DiagramItem item : lines.get(at).items) {

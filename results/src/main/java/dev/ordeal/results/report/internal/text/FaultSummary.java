@@ -91,7 +91,7 @@ public final class FaultSummary {
     double ran = history.time(Math.min(timeline.endOfMainPhase(), history.size() - 1)) / 1e9;
     long reached = timeline.faults().stream().map(AppliedFault::kind).distinct().count();
     double needed = Math.max(ROUNDS_SECONDS, ran * timeline.kinds().size() / Math.max(1, reached));
-    return ("run for longer: at this system's pace, the plan \"everything\" needs about %d s")
+    return "run for longer: at this system's pace, the plan \"everything\" needs about %d s"
         .formatted((long) Math.ceil(needed / STEP_SECONDS) * STEP_SECONDS);
   }
 

@@ -137,7 +137,7 @@ public final class Durations {
             .boxed()
             .sorted(
                 Comparator.comparingLong((Integer i) -> -sign * ops.time(2 * i))
-                    .thenComparing(i -> -sign * i));
+                    .thenComparingInt(i -> -sign * i));
     for (int i : byTime.toList()) {
       long known = ops.time(2 * i);
       long recorded = known + sign * lengths.get(i);

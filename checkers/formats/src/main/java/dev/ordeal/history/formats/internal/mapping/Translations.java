@@ -24,7 +24,7 @@ public final class Translations {
   /** The words that have a star, the longest first. */
   private final Map<String, Pattern> patterns =
       new TreeMap<>(
-          Comparator.comparing((String word) -> -word.length()).thenComparing(word -> word));
+          Comparator.comparingInt((String word) -> -word.length()).thenComparing(word -> word));
 
   public Translations(Set<String> words) {
     this.words = words;

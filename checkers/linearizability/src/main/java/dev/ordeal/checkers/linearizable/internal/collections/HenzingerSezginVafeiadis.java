@@ -216,7 +216,7 @@ public final class HenzingerSezginVafeiadis implements Algorithm {
 
     private Decision outOfOrder(int first, int second) {
       String because =
-          ("%s is inserted before %s, but %s is removed before %s can have been removed")
+          "%s is inserted before %s, but %s is removed before %s can have been removed"
               .formatted(
                   items.value(first), items.value(second), items.value(second), items.value(first));
       return new Refuted("out-of-order", because, witness(first, second), items.steps());

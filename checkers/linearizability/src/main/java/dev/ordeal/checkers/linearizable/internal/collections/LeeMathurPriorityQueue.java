@@ -146,7 +146,7 @@ public final class LeeMathurPriorityQueue implements Algorithm {
           IntStream.range(0, items.size()).filter(other -> rank[other] < rank[item]).toArray();
       int[] cover = items.cover(better, items.c[item], items.d[item]);
       String because =
-          ("%s returns %s, but %s has a higher priority and is present at every moment of the call")
+          "%s returns %s, but %s has a higher priority and is present at every moment of the call"
               .formatted(items.who(items.take[item]), items.value(item), items.anyOf(cover));
       int[] witness = items.operations(IntStream.concat(IntStream.of(item), Arrays.stream(cover)));
       return new Refuted("out-of-order", because, witness, items.steps());

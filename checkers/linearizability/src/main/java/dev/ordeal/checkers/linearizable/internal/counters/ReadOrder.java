@@ -450,7 +450,7 @@ final class ReadOrder<S> {
       for (; next <= one; next++) {
         (order.isOptional(next) ? spare : pending).add(next);
       }
-      (order.isOptional(one) ? spare : pending).remove(one);
+      (order.isOptional(one) ? spare : pending).remove(/* element */ one);
       assumed += order.isOptional(one) ? 1 : 0;
     }
     Budget.spend(WORK_PER_CUT + spare.size() / Long.SIZE);

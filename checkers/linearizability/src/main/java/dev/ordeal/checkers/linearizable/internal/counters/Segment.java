@@ -77,7 +77,7 @@ record Segment<S>(Problem problem, Intervals order, Model<S> model, Amounts amou
         failed.add((BitSet) left.clone());
         Budget.hold((long) failed.size() * left.size() / Byte.SIZE);
         frames.pop();
-        left.set(path.remove(path.size() - 1));
+        left.set(path.removeLast());
       }
     }
     return new Legal<>(path.stream().map(i -> updates[i]).toList(), frames.element().state);

@@ -179,7 +179,7 @@ final class CaseByCase<S> {
       summary.add("These operations cannot be ordered: " + String.join("; ", unordered) + ".");
     }
     summary.add(
-        ("All %s candidate orders reach an illegal step; the most common reasons: %s%s.")
+        "All %s candidate orders reach an illegal step; the most common reasons: %s%s."
             .formatted(
                 counted > MOST_COUNTED ? "(more than " + MOST_COUNTED + ")" : counted,
                 most,

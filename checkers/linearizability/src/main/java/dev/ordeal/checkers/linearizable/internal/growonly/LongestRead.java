@@ -193,7 +193,7 @@ public final class LongestRead implements Algorithm {
       boolean isEarly = length[later] != NONE && length[earlier] == NONE;
       Phrases times = phrases.apart(earlier, later, longest);
       String because =
-          ("%s ended before %s began, but comes after it in the list returned by %s")
+          "%s ended before %s began, but comes after it in the list returned by %s"
               .formatted(
                   times.operation(later), times.operation(earlier), times.operation(longest));
       String name = isEarly ? "unexpected-element" : "stale-read";

@@ -180,7 +180,7 @@ public final class ReadChain implements Algorithm {
 
     private Refuted fork(int first, int second) {
       String because =
-          ("%s and %s each lack an element that the other contains, so neither can come first")
+          "%s and %s each lack an element that the other contains, so neither can come first"
               .formatted(phrases.operation(first), phrases.operation(second));
       return refuted("long-fork", because, first, second);
     }

@@ -226,7 +226,7 @@ public final class ValueSources implements Algorithm {
       int[] few = IntStream.concat(IntStream.of(finder), IntStream.of(before)).toArray();
       var phrases = new Phrases(problem).apart(few);
       String because =
-          ("%s, although the register held %s during %s and %s was not written after that")
+          "%s, although the register held %s during %s and %s was not written after that"
               .formatted(
                   found(finder, phrases), left[another], phrases.operation(another), found[finder]);
       var rule = phrases.rule(model, before, finder, new Illegal<>("stale-read", because));

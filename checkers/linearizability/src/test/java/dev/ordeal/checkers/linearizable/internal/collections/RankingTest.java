@@ -44,8 +44,8 @@ class RankingTest {
               .toArray();
       agrees(values, NATURAL);
       agrees(values, NATURAL.reversed());
-      agrees(values, Comparator.comparing(value -> (Long) value / 10));
-      agrees(values, Comparator.comparing(value -> Math.floorMod((Long) value, 7L)));
+      agrees(values, Comparator.comparingLong(value -> (Long) value / 10));
+      agrees(values, Comparator.comparingLong(value -> Math.floorMod((Long) value, 7L)));
       agrees(values, BY_TEXT);
     }
   }

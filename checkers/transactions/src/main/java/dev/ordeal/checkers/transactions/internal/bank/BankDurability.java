@@ -163,7 +163,7 @@ public final class BankDurability {
     }
     if (wrong.isEmpty()) {
       String because =
-          ("the accounts were opened, but the last read at %s (%s) returned none of them")
+          "the accounts were opened, but the last read at %s (%s) returned none of them"
               .formatted(node(wrong), when(wrong));
       return verdict("lost-write", because, ledger.lastOpen(), wrong);
     }

@@ -154,7 +154,7 @@ public final class BankLaws {
     if (wrong.missing().isEmpty()) {
       add(
           "wrong-balances",
-          ("no subset of the in-flight transfers explains the balances that p%d read")
+          "no subset of the in-flight transfers explains the balances that p%d read"
               .formatted(read.operation().process()),
           read.operation());
       return;

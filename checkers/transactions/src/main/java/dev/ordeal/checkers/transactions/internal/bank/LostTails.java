@@ -135,7 +135,7 @@ final class LostTails {
     if (uncertain.size() > MOST_UNCERTAIN) {
       return Stream.of();
     }
-    before.sort(Comparator.comparing(Transfer::completion));
+    before.sort(Comparator.comparingInt(Transfer::completion));
     var choices = CheapestChoice.of(IndeterminateTransfers.options(uncertain));
     long target = rest;
     return candidates(before)

@@ -45,7 +45,7 @@ final class Snapshots {
     this.reads =
         ledger.reads().stream()
             .filter(ledger::isAfterOpening)
-            .sorted(Comparator.comparing(Read::completion))
+            .sorted(Comparator.comparingInt(Read::completion))
             .toList();
   }
 
@@ -123,7 +123,7 @@ final class Snapshots {
     var last =
         ledger.transfers().stream()
             .filter(transfer -> isBefore(transfer, read))
-            .sorted(Comparator.comparing(Transfer::completion).reversed())
+            .sorted(Comparator.comparingInt(Transfer::completion).reversed())
             .limit(FEW - open.size())
             .toList();
     var items = new ArrayList<List<Option>>();
@@ -156,7 +156,7 @@ final class Snapshots {
         .filter(transfer -> transfer.isOk() || transfer.isOpen())
         .filter(transfer -> !isBefore(transfer, read))
         .filter(transfer -> !Txn.precede(read.operation(), transfer.operation()))
-        .sorted(Comparator.comparing(Transfer::begin).reversed())
+        .sorted(Comparator.comparingInt(Transfer::begin).reversed())
         .toList();
   }
 

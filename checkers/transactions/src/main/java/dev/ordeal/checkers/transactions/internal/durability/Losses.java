@@ -113,7 +113,7 @@ final class Losses {
   List<Loss> everywhere() {
     return everywhere.entrySet().stream()
         .map(one -> new Loss(one.getKey(), one.getValue()))
-        .sorted(Comparator.comparing(loss -> loss.write.txn()))
+        .sorted(Comparator.comparingInt(loss -> loss.write.txn()))
         .toList();
   }
 

@@ -82,7 +82,7 @@ final class Explanation {
 
   private String lostUpdate(int[] rivals) {
     int read = txns.updated()[rivals[0]];
-    return ("%s and %s both read %s from key %s and overwrote it: neither saw the other's write")
+    return "%s and %s both read %s from key %s and overwrote it: neither saw the other's write"
         .formatted(
             who(writers[rivals[0]]),
             who(writers[rivals[1]]),

@@ -221,7 +221,7 @@ final class Steps {
       case REPEATING ->
           directAnomalies.add(
               "duplicate-element",
-              ("an element is read twice in the list of key %s, but was appended only once")
+              "an element is read twice in the list of key %s, but was appended only once"
                   .formatted(keyName(key)),
               true,
               places.get(txn));

@@ -98,7 +98,7 @@ final class CommitOrders {
         if (place(order)) {
           return true;
         }
-        order.remove(order.size() - 1);
+        order.removeLast();
       }
     }
     return false;

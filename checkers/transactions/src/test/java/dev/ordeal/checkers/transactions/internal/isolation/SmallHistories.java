@@ -88,7 +88,7 @@ final class SmallHistories {
     for (int txn = 0; txn < count; txn++) {
       begin[txn] = 2L * txn;
       end[txn] =
-          random.nextInt(6) == 0 ? Long.MAX_VALUE : begin[txn] + 1 + 2 * random.nextInt(count);
+          random.nextInt(6) == 0 ? Long.MAX_VALUE : begin[txn] + 1 + 2L * random.nextInt(count);
     }
     int[] sessions = new int[count];
     for (int txn = 0; txn < count; txn++) {

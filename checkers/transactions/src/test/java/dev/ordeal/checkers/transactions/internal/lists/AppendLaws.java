@@ -106,7 +106,7 @@ public final class AppendLaws {
         boolean isOneKey = there.key().equals(other.key());
         add(
             isOneKey ? "intermediate-read" : forEver ? "fractured-commit" : "read-skew",
-            ("%s appended %s to %s and %s to %s in one transaction; %s saw the first, %s")
+            "%s appended %s to %s and %s to %s in one transaction; %s saw the first, %s"
                 .formatted(
                     txn.who(),
                     there.value(),
@@ -187,7 +187,7 @@ public final class AppendLaws {
       } else if (!expected.equals(step.value() == null ? List.of() : step.value())) {
         add(
             "internal",
-            ("%s's read of %s contradicts the earlier reads and appends of the same transaction")
+            "%s's read of %s contradicts the earlier reads and appends of the same transaction"
                 .formatted(read.txn().who(), read.key()),
             read.txn());
       }
@@ -215,7 +215,7 @@ public final class AppendLaws {
     if (last.list().contains(element)) {
       add(
           "incompatible-order",
-          ("%s and %s read list %s in incompatible orders: neither result is a prefix of the other")
+          "%s and %s read list %s in incompatible orders: neither result is a prefix of the other"
               .formatted(read.txn().who(), last.txn().who(), read.key()),
           read.txn(),
           last.txn());
@@ -253,7 +253,7 @@ public final class AppendLaws {
     if (place < 0 && txn.precedes(last.txn())) {
       add(
           "lost-append",
-          ("%s was appended to %s and acknowledged, but is missing from the last read")
+          "%s was appended to %s and acknowledged, but is missing from the last read"
               .formatted(appended.value(), appended.key()),
           txn,
           last.txn());
@@ -307,7 +307,7 @@ public final class AppendLaws {
         if (read.list().size() < longer.list().size() && longer.txn().precedes(read.txn())) {
           add(
               "stale-read",
-              ("%s read %d elements in list %s, but %s, which completed earlier, read %d")
+              "%s read %d elements in list %s, but %s, which completed earlier, read %d"
                   .formatted(
                       read.txn().who(),
                       read.list().size(),

@@ -121,7 +121,7 @@ public final class RegisterLaws {
     }
     add(
         name,
-        ("%s wrote %s to %s and %s to %s in one transaction; %s saw the first write, %s still read")
+        "%s wrote %s to %s and %s to %s in one transaction; %s saw the first write, %s still read"
                 .formatted(
                     txn.who(),
                     seen.version().value(),
@@ -177,7 +177,7 @@ public final class RegisterLaws {
             .equals(RegisterTransactions.left(writer.get()).get(read.version().key()))) {
       add(
           "intermediate-read",
-          ("%s read %s from key %s, but the transaction that wrote it also overwrote it")
+          "%s read %s from key %s, but the transaction that wrote it also overwrote it"
               .formatted(read.txn().who(), read.version().value(), read.version().key()),
           writer.get(),
           read.txn());
@@ -192,7 +192,7 @@ public final class RegisterLaws {
       if (step.isRead() && before != null && !Objects.equals(before.value(), step.value())) {
         add(
             "internal",
-            ("%s read %s from key %s after it had read or written %s in the same transaction")
+            "%s read %s from key %s after it had read or written %s in the same transaction"
                 .formatted(txn.who(), step.value(), step.key(), before.value()),
             txn);
       }
@@ -214,7 +214,7 @@ public final class RegisterLaws {
       if (twin != null) {
         add(
             "lost-update",
-            ("%s and %s both read %s from key %s, overwrote it and committed: neither")
+            "%s and %s both read %s from key %s, overwrote it and committed: neither"
                     .formatted(twin.who(), read.txn().who(), read.version().value(), key)
                 + " saw the other's write",
             twin,

@@ -37,6 +37,7 @@ import org.testcontainers.dockerclient.DockerClientProviderStrategy;
  * completes even if the calling thread is interrupted, because faults must still be healed and
  * clusters closed after an interrupt.
  */
+@SuppressWarnings("UndefinedEquals") // Its futures are compared by identity.
 public final class Engine {
   private static final Duration BOUND = Duration.ofSeconds(90);
   private static final int BRIDGE_DIGITS = 12;

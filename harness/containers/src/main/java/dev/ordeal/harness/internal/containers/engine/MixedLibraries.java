@@ -21,7 +21,7 @@ final class MixedLibraries {
    * @throws LinkageError if one of them cannot be loaded
    */
   static void require() {
-    var unused = List.of(GenericContainer.class, DockerClient.class, DockerHttpClient.class);
+    var _ = List.of(GenericContainer.class, DockerClient.class, DockerHttpClient.class);
   }
 
   /** Returns a message that explains a linkage error and how to fix the project's POM. */

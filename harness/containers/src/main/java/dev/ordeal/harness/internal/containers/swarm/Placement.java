@@ -50,7 +50,7 @@ public record Placement(List<String> engines, List<Constraint> constraints, bool
     machines.forEach(machine -> kinds.add(machine.attributes().getOrDefault(ARCHITECTURE, "")));
     if (kinds.size() > 1) {
       throw new SetupFailure(
-          ("the machines of the swarm have different architectures, %s: choose one, as in")
+          "the machines of the swarm have different architectures, %s: choose one, as in"
               .concat(" .where(\"%s == %s\")")
               .formatted(kinds, ARCHITECTURE, kinds.last()));
     }

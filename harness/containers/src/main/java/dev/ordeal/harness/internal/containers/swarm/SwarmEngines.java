@@ -107,7 +107,7 @@ public final class SwarmEngines implements AutoCloseable {
       }
       if (!manager.access().leadsElsewhere()) {
         throw new SetupFailure(
-            ("%s reaches only one of the swarm's %d machines: list the others too, as in")
+            "%s reaches only one of the swarm's %d machines: list the others too, as in"
                     .formatted(manager.access().words(), nodes.size())
                 + " Swarm.of(\"%s\", \"ssh://user@%s\")"
                     .formatted(manager.access().words(), node.getStatus().getAddress()));

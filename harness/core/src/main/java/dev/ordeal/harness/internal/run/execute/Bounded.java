@@ -38,6 +38,7 @@ public final class Bounded {
     }
 
     @Override
+    @SuppressWarnings("OverrideThrowableToString") // Messages must not show the name of this class.
     public String toString() {
       return String.valueOf(getMessage());
     }

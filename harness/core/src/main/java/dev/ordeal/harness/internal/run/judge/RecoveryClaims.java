@@ -195,7 +195,8 @@ public record RecoveryClaims(History history, Recovery recovery, String text) {
       var worst =
           recovery.kinds().entrySet().stream()
               .filter(kind -> kind.getValue().storm().share().isPresent())
-              .min(Comparator.comparing(kind -> kind.getValue().storm().share().getAsDouble()))
+              .min(
+                  Comparator.comparingDouble(kind -> kind.getValue().storm().share().getAsDouble()))
               .map(kind ->
                   "; the worst fault was " + kind.getKey() + ": " + share(kind.getValue().storm()))
               .orElse("");

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the decisions of a cut, on systems that take one step every 100 ms of virtual time. */
+@Tag("ci")
 class CutTest {
   private static final Declaration CHARGES = new Declaration("charges", Rule.EXACTLY_ONCE, "order");
 

@@ -110,7 +110,7 @@ class LoadDeadlineTest {
   @Test
   void a_run_whose_plan_has_ended_is_not_extended() {
     extension = Extension.BUSY_MACHINE;
-    var unused = deadline.watch(Generators.nothing()).next(at(5));
+    var _ = deadline.watch(Generators.nothing()).next(at(5));
 
     assertThat(work.next(at(10))).isInstanceOf(Generator.Exhausted.class);
   }

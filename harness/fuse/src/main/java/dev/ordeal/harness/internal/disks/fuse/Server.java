@@ -174,7 +174,7 @@ final class Server {
       device.respond(response);
     } else {
       var kept = ByteBuffer.allocate(response.remaining()).put(response).flip();
-      timer.schedule(() -> device.respond(kept), delay, TimeUnit.NANOSECONDS);
+      var _ = timer.schedule(() -> device.respond(kept), delay, TimeUnit.NANOSECONDS);
     }
   }
 

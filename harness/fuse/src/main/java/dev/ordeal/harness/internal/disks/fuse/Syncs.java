@@ -62,7 +62,8 @@ final class Syncs {
       end(sync);
     } else {
       volume.counts().slowed();
-      timer.schedule(() -> endLater(sync, inode, delay), delay.toNanos(), TimeUnit.NANOSECONDS);
+      var _ =
+          timer.schedule(() -> endLater(sync, inode, delay), delay.toNanos(), TimeUnit.NANOSECONDS);
     }
   }
 
@@ -75,10 +76,11 @@ final class Syncs {
       Faults faults = sync.volume().faults();
       Duration delay = faults.syncDelay();
       if (delay.compareTo(waited) > 0) {
-        timer.schedule(
-            () -> endLater(sync, inode, delay),
-            delay.minus(waited).toNanos(),
-            TimeUnit.NANOSECONDS);
+        var _ =
+            timer.schedule(
+                () -> endLater(sync, inode, delay),
+                delay.minus(waited).toNanos(),
+                TimeUnit.NANOSECONDS);
       } else if (faults.holds(sync.pid(), true)) {
         held.put(sync, "sync " + sync.volume().path(inode).orElse("a deleted file"));
       } else {
@@ -162,7 +164,9 @@ final class Syncs {
       drop(sync, Errno.EINTR);
     } else {
       // The kernel reports only the first signal, so poll for a later SIGKILL.
-      timer.schedule(() -> interruptLater(unique), LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
+      var _ =
+          timer.schedule(
+              () -> interruptLater(unique), LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 

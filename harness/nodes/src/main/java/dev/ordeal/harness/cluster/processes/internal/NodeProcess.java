@@ -146,7 +146,7 @@ final class NodeProcess {
       exitedAt = child.onExit().thenApply(ended -> Instant.now());
       var handle = child.toHandle();
       REAPER.watch(handle);
-      child.onExit().thenRun(() -> REAPER.forget(handle));
+      var _ = child.onExit().thenRun(() -> REAPER.forget(handle));
     } catch (IOException failure) {
       throw new SetupFailure(
           place.name()
@@ -380,7 +380,7 @@ final class NodeProcess {
     surveySharedMemory();
     for (ProcessHandle one : detached.all()) {
       REAPER.watch(one);
-      one.onExit().thenRun(() -> REAPER.forget(one));
+      var _ = one.onExit().thenRun(() -> REAPER.forget(one));
     }
   }
 

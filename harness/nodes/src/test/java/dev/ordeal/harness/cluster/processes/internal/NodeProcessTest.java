@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests stopping, pausing and resuming a node's child process. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("ci")
 class NodeProcessTest {
   @TempDir private Path folder;
   private NodeProcess process;

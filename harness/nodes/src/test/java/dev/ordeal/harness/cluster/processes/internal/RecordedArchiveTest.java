@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class RecordedArchiveTest {
   @TempDir private Path data;
 
@@ -35,7 +36,6 @@ class RecordedArchiveTest {
   }
 
   @Test
-  @Tag("ci")
   void an_archive_has_no_generated_classes() throws IOException {
     var program = JavaCommand.of(VersionedClassesTest.Main.class).flags("-Dunique=" + data);
     var steps = new RecordedArchive(program, LaunchSteps.PLAIN);
