@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests crashes during the first start of a real JVM. */
-@Tag("long")
+@Tag("ci")
 class CrashFirstStartTest {
   @TempDir private Path runs;
 

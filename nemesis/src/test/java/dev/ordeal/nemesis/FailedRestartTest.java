@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the verdict on nodes that fail to restart. Also tests the trial's setup hook. */
-@Tag("long")
+@Tag("ci")
 @Timeout(180)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
 class FailedRestartTest {

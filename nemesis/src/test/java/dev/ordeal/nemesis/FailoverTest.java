@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the failover that moves a host name. {@code ReadOnlyFailoverIT} tests the other. */
 @EnabledOnOs(OS.LINUX)
+@Tag("ci")
 class FailoverTest {
   @TempDir private Path folder;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.harness.Run;
-import dev.ordeal.harness.internal.PlanReader;
+import dev.ordeal.harness.internal.run.configure.PlanReader;
 import dev.ordeal.history.internal.Notation;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.io.IOException;

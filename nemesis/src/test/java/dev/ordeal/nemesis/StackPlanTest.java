@@ -457,7 +457,6 @@ class StackPlanTest {
   }
 
   @Test
-  @Tag("long")
   void exclusions_match_by_kind_and_target() throws IOException {
     Run run = run("everything exempting cache but kill db, silence app->pay", 400);
     run.assertValid();

@@ -55,7 +55,6 @@ class SweepTest {
   }
 
   @Test
-  @Tag("long")
   void a_sweep_injects_each_fault_once_also_during_a_start_and_then_ends() {
     // The sweep ends the trial, so the time only has to suffice on a busy machine.
     Run run = trial(false, Plan.sweep()).time(ofMinutes(10)).run();
@@ -153,7 +152,6 @@ class SweepTest {
   }
 
   @Test
-  @Tag("long")
   void a_sweep_names_a_file_whose_writes_it_does_not_see() {
     Run run =
         CountingTrials.of(runs, Counting.Mode.HIDDEN_BUG, Plan.sweep()).time(ofSeconds(8)).run();

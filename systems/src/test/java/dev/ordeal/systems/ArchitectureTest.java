@@ -18,7 +18,7 @@ import dev.ordeal.harness.Run;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialAccess;
 import dev.ordeal.harness.UnstoredRuns;
-import java.util.Set;
+import java.util.Map;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,7 +159,7 @@ class ArchitectureTest {
             JavaClass.Predicates.resideInAPackage("dev.ordeal.toxiproxy..")
                 .and(
                     JavaClass.Predicates.resideOutsideOfPackages(
-                        "..internal.access", "..internal.certificates")))
+                        "..internal.access", "..internal.certificates", "..internal.libc")))
         .check(CLASSES);
   }
 
@@ -181,21 +181,21 @@ class ArchitectureTest {
                         AvailabilityOf.class,
                         RecoveryOf.class,
                         Progress.class)));
-    slices().matching("dev.ordeal.(**)").should().beFreeOfCycles().check(classes);
+    slices().assignedFrom(new Packages()).should().beFreeOfCycles().check(classes);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"results", "toxiproxy", "workloads", "systems"})
   void packages_below_one_another_form_no_cycle(String top) {
     var classes = CLASSES.that(resideIn("dev.ordeal." + top + "..")).that(BELOW_FRONTS);
-    slices().matching("dev.ordeal.(**)").should().beFreeOfCycles().check(classes);
+    slices().assignedFrom(new Packages()).should().beFreeOfCycles().check(classes);
   }
 
   @Test
   void the_packages_of_the_harness_form_no_cycle_but_for_that_of_its_public_types() {
     var harness =
         CLASSES.that(resideIn("dev.ordeal.harness..")).that(DescribedPredicate.not(FACADES));
-    slices().assignedFrom(new HarnessPackages()).should().beFreeOfCycles().check(harness);
+    slices().assignedFrom(new Packages()).should().beFreeOfCycles().check(harness);
   }
 
   /** The backends use the internal packages, which know only the interfaces in {@code cluster}. */
@@ -244,28 +244,39 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /**
-   * Assigns one slice per package, except that packages whose public types refer to each other
-   * share a slice.
-   */
-  private static final class HarnessPackages implements SliceAssignment {
-    private static final String TOP = "dev.ordeal.harness";
-
+  /** Assigns one slice per package, except that some packages belong to the slice of another. */
+  private static final class Packages implements SliceAssignment {
     /**
-     * The packages that released signatures tie together: {@code Node.rpc()}, {@code
-     * Client.Connector.open(Node)} and the interpreter's {@code Setup.signals()}.
+     * The packages that implement supported types and use them, and those that signatures such as
+     * {@code Node.rpc()} and {@code Client.Connector.open(Node)} tie together.
      */
-    private static final Set<String> TIED =
-        Set.of(TOP, TOP + ".client", TOP + ".cluster", TOP + ".interpreter");
+    private static final Map<String, String> OWNERS =
+        Map.ofEntries(
+            Map.entry("checkers.internal.budget", "checkers"),
+            Map.entry("checkers.vocabulary.internal", "checkers.vocabulary"),
+            Map.entry("harness.client", "harness"),
+            Map.entry("harness.client.internal", "harness"),
+            Map.entry("harness.cluster", "harness"),
+            Map.entry("harness.cluster.internal.capabilities", "harness"),
+            Map.entry("harness.cluster.processes.internal", "harness.cluster.processes"),
+            Map.entry("harness.cluster.running.internal", "harness.cluster.running"),
+            Map.entry("harness.internal.interpreter", "harness"),
+            Map.entry("history.internal", "history"),
+            Map.entry("results.internal.store", "results"),
+            Map.entry("results.run.internal", "results.run"),
+            Map.entry("toxiproxy.internal.proxy", "toxiproxy.proxy"));
 
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass type) {
-      return SliceIdentifier.of(TIED.contains(type.getPackageName()) ? TOP : type.getPackageName());
+      String name = type.getPackageName().replace("dev.ordeal.", "");
+      return type.getPackageName().startsWith("dev.ordeal.")
+          ? SliceIdentifier.of(OWNERS.getOrDefault(name, name))
+          : SliceIdentifier.ignore();
     }
 
     @Override
     public String getDescription() {
-      return "packages of the harness";
+      return "packages";
     }
   }
 

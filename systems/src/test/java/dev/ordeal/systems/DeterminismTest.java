@@ -42,7 +42,6 @@ class DeterminismTest {
   @TempDir private Path store;
 
   @Test
-  @Tag("long")
   void a_paxos_leader_retransmits_in_the_same_order_in_every_jvm() {
     assertDeterministic(store, List.of("paxos-log"), 5);
   }

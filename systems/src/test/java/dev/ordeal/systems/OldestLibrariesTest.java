@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
  * trials with {@code NoSuchMethodError}. The build copies the oldest versions to {@code
  * target/oldest}.
  */
-@Tag("long")
+@Tag("ci")
 class OldestLibrariesTest {
   private static final Path OLDEST = Path.of("target/oldest");
 

@@ -135,7 +135,6 @@ class LocksTest {
   }
 
   @Test
-  @Tag("long")
   void an_unresponsive_lock_is_never_valid() {
     var mute = MemoryLock.withoutLease(Defect.NEVER_RESPONDS);
     for (Workload workload :

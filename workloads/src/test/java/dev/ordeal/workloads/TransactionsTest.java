@@ -104,7 +104,6 @@ class TransactionsTest {
     "registers in snapshots, WRITES_WHAT_IT_READ_BEFORE, lost-update",
     "bank in snapshots, COMMITS_BY_HALF, wrong-total"
   })
-  @Tag("long")
   void buggy_transactions_are_invalid(String workload, Defect defect, String anomaly) {
     for (long seed = 0; seed < SEEDS; seed++) {
       run(workload, defect, seed).assertAnomaly(anomaly);

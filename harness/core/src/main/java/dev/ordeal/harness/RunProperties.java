@@ -1,6 +1,6 @@
 package dev.ordeal.harness;
 
-import dev.ordeal.harness.internal.PlanReader;
+import dev.ordeal.harness.internal.run.configure.PlanReader;
 import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.util.LinkedHashMap;

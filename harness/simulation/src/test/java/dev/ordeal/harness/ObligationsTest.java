@@ -132,7 +132,6 @@ class ObligationsTest {
   }
 
   @Test
-  @Tag("long")
   void a_recheck_keeps_waivers_and_open_obligations() throws IOException {
     Run run =
         Registers.trial(store)

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.opentest4j.TestAbortedException;
  * Tests how {@link Seeds} parses and shards a set of seeds, and how it asserts the outcome of a
  * trial across them.
  */
+@Tag("ci")
 class SeedsTest {
   private static final Gap UNCONFIRMED =
       new Gap(Gap.Cause.FAULT_UNCONFIRMED, "The kill was not confirmed.");

@@ -3,7 +3,7 @@ package dev.ordeal.harness;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.harness.internal.PlanReader;
+import dev.ordeal.harness.internal.run.configure.PlanReader;
 import dev.ordeal.harness.trials.Registers;
 import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.nio.file.Path;

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the faults of single requests with WireMock, the JDK's client and grpc-java. */
-@Tag("long")
+@Tag("ci")
 class RealClientsTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final int CALLS = 32;

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Replays random sessions against Ordeal's server, and compares the outcomes with those that {@link
  * SessionRecorder} recorded from Shopify's Toxiproxy (as of May 2026).
  */
-@Tag("long")
+@Tag("ci")
 class SessionReplayTest {
   private static final int SESSIONS = 500;
 

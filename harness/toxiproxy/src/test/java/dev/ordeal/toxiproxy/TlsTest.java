@@ -57,7 +57,6 @@ class TlsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
-  @Tag("long")
   void the_server_sees_the_offer_of_the_client_and_all_its_data(String version) throws Exception {
     var offer = new CompletableFuture<List<Object>>();
     Consumer<SSLSocket> settings =

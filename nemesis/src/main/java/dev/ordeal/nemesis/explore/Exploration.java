@@ -5,7 +5,7 @@ import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.TrialAccess;
 import dev.ordeal.harness.UnstoredRuns;
 import dev.ordeal.harness.cluster.internal.capabilities.JvmPoints;
-import dev.ordeal.harness.internal.PlanReader;
+import dev.ordeal.harness.internal.run.configure.PlanReader;
 import dev.ordeal.nemesis.internal.literals.TimeText;
 import dev.ordeal.results.internal.environment.Setting;
 import java.time.Duration;

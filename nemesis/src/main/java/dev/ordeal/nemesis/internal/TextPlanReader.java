@@ -1,7 +1,7 @@
 package dev.ordeal.nemesis.internal;
 
 import dev.ordeal.harness.FaultPlan;
-import dev.ordeal.harness.internal.PlanReader;
+import dev.ordeal.harness.internal.run.configure.PlanReader;
 import dev.ordeal.nemesis.Plan;
 
 /**

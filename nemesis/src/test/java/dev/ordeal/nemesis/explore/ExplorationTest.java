@@ -132,7 +132,6 @@ class ExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void faults_stay_inside_the_model() {
     var model = FaultModel.of(PARTITION).atMost(1, CRASH, POWER_LOSS).exempting("n3");
     var kinds = new HashSet<String>();
@@ -159,7 +158,6 @@ class ExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void two_paused_rivals_resume_just_after_the_other_node_has_restarted() {
     assertThat(histories(FaultModel.of(CRASH, PAUSE), 40)).anyMatch(ExplorationTest::hasRace);
   }
@@ -180,7 +178,6 @@ class ExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void a_seed_repeats_a_search_and_shards_differ() {
     Supplier<List<List<Op>>> search =
         () ->
@@ -191,7 +188,6 @@ class ExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void events_that_never_happened_are_reported_as_not_covered() {
     var trial = Tally.trial(false, runs).on(Tally.backend(3, false).sometimes("compacts"));
     var result = exploration(trial, 20).tolerating(FaultModel.of(CRASH, MEMBERSHIP)).run(UNLIMITED);
@@ -239,7 +235,6 @@ class ExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void a_checker_that_throws_in_some_runs_makes_the_search_inconclusive() {
     Checker fragile =
         history -> {

@@ -89,7 +89,6 @@ class RecoveryExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void a_system_that_never_recovers_fails_and_is_shrunk() {
     var found =
         recovering(ofHours(1), "generate").shrinkWithin(UNLIMITED).run(UNLIMITED).assertFailure();
@@ -101,7 +100,6 @@ class RecoveryExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void an_outage_is_found_although_the_final_function_never_succeeded_before_it() {
     // Only the final phase invokes peek, so its gap concerns the whole run.
     var found = recovering(ofHours(1), "peek").run(UNLIMITED).assertFailure();
@@ -111,7 +109,6 @@ class RecoveryExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void a_system_that_recovers_late_or_in_part_is_inconclusive() {
     assertNotSeenToRecover(recovering(Duration.ofSeconds(40), "generate"));
     assertNotSeenToRecover(
@@ -124,7 +121,6 @@ class RecoveryExplorationTest {
   }
 
   @Test
-  @Tag("long")
   void the_reproduce_line_of_an_inconclusive_search_has_few_faults() {
     var trial =
         Tally.trial(false, runs)

@@ -57,7 +57,6 @@ class SharedClusterTest {
   }
 
   @Test
-  @Tag("long")
   void a_failure_that_only_a_reused_cluster_shows_is_not_reported_as_a_violation() {
     var setups = new AtomicInteger();
     Trial counting = CountingTrials.of(runs, Counting.Mode.CORRECT, Plan.calm());

@@ -56,7 +56,6 @@ class ShrinkingTest {
   }
 
   @Test
-  @Tag("long")
   void the_regression_test_compiles_and_fails_until_the_bug_is_fixed() throws Exception {
     Counterexample found = explore(trial(true), ofHours(1));
     assertThat(found.plan().steps()).hasSize(1);
@@ -95,7 +94,6 @@ class ShrinkingTest {
   }
 
   @Test
-  @Tag("long")
   void a_run_of_a_named_plan_is_reduced_to_the_faults_that_matter() {
     Run run = trial(true).faults(Plan.everything()).run();
     Counterexample found = Counterexample.shrink(run, ofHours(1));
@@ -106,7 +104,6 @@ class ShrinkingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "at 200 ms: kill all, for 1 s"})
-  @Tag("long")
   void the_shrunk_run_has_the_operations_that_a_checker_needs_to_decide(String preventsAudit) {
     var wording =
         new Wording() {

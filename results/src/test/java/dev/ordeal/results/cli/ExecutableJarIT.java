@@ -25,7 +25,7 @@ class ExecutableJarIT {
   @TempDir private Path temp;
 
   @Test
-  @Tag("long")
+  @Tag("ci")
   void a_killed_run_is_listed_and_rechecked_twice_with_the_same_verdict() throws Exception {
     Samples.store(RunStore.at(temp), "lock", History.parse(Samples.VIOLATION));
     assertThat(ordeal("list", "--store", temp.toString()).code()).isZero();

@@ -60,7 +60,6 @@ class LauncherIT {
 
   @Test
   @DisabledOnOs(OS.WINDOWS)
-  @Tag("long")
   void the_first_check_stores_an_archive_that_works_with_any_collector() throws Exception {
     // Java 17 archives no classes of a jar whose path has a space.
     Path plain = copy(launcher, temp.resolve("plain").resolve(NAME));

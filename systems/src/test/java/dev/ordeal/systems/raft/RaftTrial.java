@@ -24,13 +24,11 @@ class RaftTrial {
   }
 
   @Test
-  @Tag("long")
   void simulated_on_disks_that_lose_power(Trial trial) {
     RaftTrials.onDisks(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }
 
   @Test
-  @Tag("long")
   void simulated_without_syncs_on_disks_that_lose_power(Trial trial) {
     RaftTrials.onDisks(trial.on(Clusters.simulatedUnsynced(SYSTEM)))
         .run()

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Regression tests of the replicated store, as exploration printed them. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class ExploredFailuresTest {
 

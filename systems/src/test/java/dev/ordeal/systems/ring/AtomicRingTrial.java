@@ -24,26 +24,22 @@ class AtomicRingTrial {
   }
 
   @Test
-  @Tag("long")
   void simulated_with_membership_changes_that_some_nodes_miss(Trial trial) {
     var ring = Clusters.simulated(SYSTEM, RingTrials.SELDOM_GOSSIP);
     RingTrials.missedChanges(trial.on(RingTrials.changingMeanwhile(ring))).run().assertValid();
   }
 
   @Test
-  @Tag("long")
   void simulated_with_proposers_that_learn_the_outcome_late(Trial trial) {
     RingTrials.retries(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }
 
   @Test
-  @Tag("long")
   void simulated_on_disks_that_lose_power(Trial trial) {
     RingTrials.onDisks(trial.on(Clusters.simulated(SYSTEM))).run().assertValid();
   }
 
   @Test
-  @Tag("long")
   void simulated_without_syncs_on_disks_that_lose_power(Trial trial) {
     RingTrials.onDisks(trial.on(Clusters.simulatedUnsynced(SYSTEM)))
         .run()

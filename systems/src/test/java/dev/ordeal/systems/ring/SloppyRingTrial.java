@@ -23,7 +23,6 @@ class SloppyRingTrial {
   }
 
   @Test
-  @Tag("long")
   void simulated_with_clocks_that_differ(Trial trial) {
     RingTrials.clocks(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("lost-update");
   }

@@ -24,7 +24,6 @@ class StripedDisksTrial extends BuggySystemTests {
   }
 
   @Test
-  @Tag("long")
   void simulated_flipped_bytes_are_read_as_data(Trial trial) {
     DiskTrials.rot(trial.on(Clusters.simulated(SYSTEM))).run().assertAnomaly("thin-air-read");
   }

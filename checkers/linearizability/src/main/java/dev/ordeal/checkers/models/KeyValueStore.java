@@ -2,7 +2,7 @@ package dev.ordeal.checkers.models;
 
 import dev.ordeal.checkers.Role;
 import dev.ordeal.checkers.Structure;
-import dev.ordeal.checkers.anomalies.internal.StringEntries;
+import dev.ordeal.checkers.models.internal.StringEntries;
 import dev.ordeal.checkers.vocabulary.Shapes;
 import dev.ordeal.checkers.vocabulary.Vocabulary;
 import dev.ordeal.checkers.vocabulary.Word;

@@ -1,6 +1,6 @@
 package dev.ordeal.checkers.models;
 
-import dev.ordeal.checkers.anomalies.internal.StringEntries;
+import dev.ordeal.checkers.models.internal.StringEntries;
 import dev.ordeal.checkers.vocabulary.Form;
 import dev.ordeal.checkers.vocabulary.Shape;
 import dev.ordeal.checkers.vocabulary.Utterance;

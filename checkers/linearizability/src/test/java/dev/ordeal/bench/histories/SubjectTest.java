@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * Tests that the histories generated for benchmarks match the requested {@link Shape}, and that
  * they are linearizable unless a violation was requested.
  */
-@Tag("long")
+@Tag("ci")
 class SubjectTest {
   private static final int SEEDS = Integer.getInteger("ordeal.workloads", 3);
 

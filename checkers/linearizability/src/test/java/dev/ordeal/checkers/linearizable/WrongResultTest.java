@@ -108,7 +108,7 @@ class WrongResultTest {
 
   @ParameterizedTest
   @EnumSource(names = {"REGISTER", "PUT", "APPEND"})
-  @Tag("long")
+  @Tag("ci")
   void is_marked_in_a_small_witness_of_a_long_search(Type type) {
     for (Corruption corruption : Corruption.OF_RESULTS) {
       var corrupted = CorruptedHistory.of(type, corruption, new Load(10_000, 16, 1, 0), 0);
@@ -119,7 +119,7 @@ class WrongResultTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("ci")
   void is_marked_rather_than_the_read_that_shows_it_to_be_stale() {
     var corrupted = CorruptedHistory.of(Type.CAS, Corruption.FUTURE, new Load(10_000, 16, 1, 0), 1);
     var verdict = Linearizable.of(corrupted.model()).check(corrupted.history());

@@ -148,7 +148,9 @@ record LeaderInTheEnd(long within) {
       History history, Op heal, List<PollResult> afterHeal, int nodes) {
     long deadline = heal.time() + within;
     var first =
-        afterHeal.stream().filter(PollResult::isClaim).min(Comparator.comparing(PollResult::begin));
+        afterHeal.stream()
+            .filter(PollResult::isClaim)
+            .min(Comparator.comparingLong(PollResult::begin));
     if (first.isEmpty() || first.get().begin() <= deadline + Thresholds.LEADER_GRACE.toNanos()) {
       return Optional.empty();
     }

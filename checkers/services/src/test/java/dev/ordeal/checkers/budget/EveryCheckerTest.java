@@ -128,7 +128,6 @@ class EveryCheckerTest {
   }
 
   @Test
-  @Tag("long")
   void a_search_that_outgrows_a_small_heap_is_inconclusive() throws IOException {
     var process =
         new ProcessBuilder(

@@ -178,7 +178,7 @@ class MisleadingResultsTest {
   /** A correct collection with indeterminate operations returns one value once too often. */
   @ParameterizedTest
   @CsvSource({"fifo-queue, enqueue, dequeue", "stack, push, pop", "priority-queue, insert, poll"})
-  @Tag("long")
+  @Tag("ci")
   void a_value_that_is_taken_too_often_is_named_so(String model, String put, String take) {
     for (int seed = 0; seed < 24; seed++) {
       var random = new SplittableRandom(seed);

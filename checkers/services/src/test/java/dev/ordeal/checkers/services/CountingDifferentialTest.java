@@ -106,7 +106,7 @@ class CountingDifferentialTest {
   }
 
   @Test
-  @Tag("long")
+  @Tag("ci")
   void a_count_that_goes_back_is_found_although_the_search_is_undecided() {
     var random = new SplittableRandom(7);
     var text = new StringBuilder("p0 invoke add 1\np0 ok add 1\n");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Tests that the checkers handle long histories with the default stack size. A recursion whose
  * depth grows with the history would overflow the stack here.
  */
-@Tag("long")
+@Tag("benchmark")
 class LongHistoriesIT {
   private static final int MANY = 50_000;
   private static final int RING = 5_000;

@@ -8,6 +8,7 @@ import dev.ordeal.checkers.Structure;
 import dev.ordeal.checkers.internal.budget.Budget;
 import dev.ordeal.checkers.models.Register;
 import dev.ordeal.checkers.models.RegisterStore;
+import dev.ordeal.checkers.models.internal.ModelCauses;
 import dev.ordeal.history.History;
 import dev.ordeal.history.Op;
 import dev.ordeal.history.Op.Type;

@@ -3,6 +3,7 @@ package dev.ordeal.checkers.anomalies.internal;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.anomalies.internal.ValueFlow.Item;
 import dev.ordeal.checkers.models.KeyValueStore;
+import dev.ordeal.checkers.models.internal.StringEntries;
 import dev.ordeal.history.History;
 import java.util.ArrayList;
 import java.util.HashMap;

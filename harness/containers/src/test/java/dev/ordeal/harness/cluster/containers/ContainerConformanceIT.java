@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @NeedsEngine
-@Tag("long")
+@Tag("ci")
 class ContainerConformanceIT extends ContainersConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3));
 

@@ -95,7 +95,6 @@ class JavaCommandTest {
   }
 
   @Test
-  @Tag("long")
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "class archives need SIGTERM")
   void a_damaged_archive_keeps_no_node_from_starting() throws Exception {
     var command = fresh();
@@ -108,7 +107,6 @@ class JavaCommandTest {
   }
 
   @Test
-  @Tag("long")
   void a_cache_that_was_cleared_keeps_no_node_from_starting() throws Exception {
     var command = fresh();
     logOfARun(command);

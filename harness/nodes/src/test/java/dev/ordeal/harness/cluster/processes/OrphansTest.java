@@ -113,7 +113,6 @@ class OrphansTest {
   }
 
   @Test
-  @Tag("long")
   void terminating_the_owner_leaves_no_node_and_no_data() throws Exception {
     assertGone(
         childrenAfter(owner -> {

@@ -2,8 +2,8 @@ package dev.ordeal.checkers.transactions.internal.bank;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Model;
-import dev.ordeal.checkers.anomalies.internal.ModelCauses;
 import dev.ordeal.checkers.models.Bank;
+import dev.ordeal.checkers.models.internal.ModelCauses;
 import dev.ordeal.history.History;
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.anomalies.internal;
+package dev.ordeal.checkers.models.internal;
 
 import dev.ordeal.checkers.Anomaly;
 import dev.ordeal.checkers.Model;

@@ -1,4 +1,4 @@
-package dev.ordeal.harness.internal;
+package dev.ordeal.harness.internal.run.configure;
 
 import dev.ordeal.harness.FaultPlan;
 import dev.ordeal.results.internal.environment.Setting;

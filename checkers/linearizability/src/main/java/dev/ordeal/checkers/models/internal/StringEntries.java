@@ -1,4 +1,4 @@
-package dev.ordeal.checkers.anomalies.internal;
+package dev.ordeal.checkers.models.internal;
 
 import java.util.List;
 import java.util.Map;
