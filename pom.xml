@@ -120,7 +120,7 @@
     <!-- The type of a dependency on another module's test helpers. A build that compiles no tests has no such jars. -->
     <testHelpers>test-jar</testHelpers>
 
-    <!-- Tests have three levels: no tag, ci and benchmark. The profiles of those names select the other two. -->
+    <!-- Tests have three levels: no tag, ci, and benchmark or long. The profiles of those names select the other two. -->
     <excludedGroups>ci | benchmark | long</excludedGroups>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 

@@ -4,6 +4,7 @@ import dev.ordeal.checkers.Gap;
 import dev.ordeal.checkers.internal.facts.RecordedFacts;
 import dev.ordeal.results.run.Conclusion;
 import dev.ordeal.results.run.Outcome;
+import dev.ordeal.results.run.internal.EarlierFormats;
 import dev.ordeal.results.run.internal.JudgedPart;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,10 @@ final class Interruption {
     Stream<Gap> findings =
         end.verdict().stream()
             .flatMap(verdict -> verdict.evidence().causes().stream())
-            .filter(gap -> facts.isEmpty() || gap.text().startsWith(BEGIN));
+            .filter(gap ->
+                facts.isPresent()
+                    ? gap.text().startsWith(BEGIN)
+                    : !EarlierFormats.isEndAtCheck(gap));
     return Stream.concat(facts.flatMap(RecordedFacts::interruption).stream(), findings)
         .filter(gap -> gap.cause() == Gap.Cause.INTERRUPTED)
         .map(Gap::text)

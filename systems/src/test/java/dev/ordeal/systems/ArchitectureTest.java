@@ -253,6 +253,7 @@ class ArchitectureTest {
     private static final Map<String, String> OWNERS =
         Map.ofEntries(
             Map.entry("checkers.internal.budget", "checkers"),
+            Map.entry("checkers.services.internal", "checkers.services"),
             Map.entry("checkers.vocabulary.internal", "checkers.vocabulary"),
             Map.entry("harness.client", "harness"),
             Map.entry("harness.client.internal", "harness"),

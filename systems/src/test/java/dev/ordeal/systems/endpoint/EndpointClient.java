@@ -5,8 +5,6 @@ import static java.time.Duration.ofSeconds;
 import dev.ordeal.harness.client.AsyncClient;
 import dev.ordeal.harness.client.Client;
 import dev.ordeal.harness.client.Rpc;
-import dev.ordeal.harness.client.http.Http;
-import dev.ordeal.harness.client.http.Retries;
 import dev.ordeal.history.Op;
 import dev.ordeal.systems.Repeating;
 import java.time.Duration;
@@ -21,17 +19,6 @@ import java.util.concurrent.CompletionStage;
  */
 public final class EndpointClient implements AsyncClient {
   private static final Duration TIMEOUT = ofSeconds(1);
-  private static final int AGAIN = 3;
-
-  /** Clients for a real HTTP service. */
-  public static final Client.Connector HTTP =
-      Http.within(TIMEOUT)
-          .retrying(Retries.upTo(AGAIN))
-          .connector(http ->
-              op ->
-                  http.request(method(op), path(op))
-                      .idempotencyKey(key(op))
-                      .complete(op, response -> completion(op, response.text())));
 
   /** Clients for a simulated service. */
   public static final Client.Connector MESSAGES = node -> new EndpointClient(node.rpc());

@@ -79,12 +79,4 @@ public final class PaxosTrials {
                 crashesOfAll))
         .time(ofSeconds(14));
   }
-
-  /**
-   * Like {@link #log(Trial)}, but all nodes crash only once and late, because on a slow machine
-   * their restart can outlast the rest of the run.
-   */
-  static Trial logOnRealNodes(Trial trial) {
-    return log(trial, kill(all()).once(ofMillis(300)).after(ofSeconds(9)));
-  }
 }

@@ -94,11 +94,6 @@ final class Program {
     return readBase[version + 1] - readBase[version];
   }
 
-  /** The operation at a place of a session, counted from 1. */
-  int at(int session, int ofPlace) {
-    return bySession[sessionBase[session] + ofPlace - 1];
-  }
-
   /** Returns the graph of session order and reads-from edges. */
   Digraph graph() {
     var graph = new Digraph(isPlaced.length, 3 * size);

@@ -21,10 +21,6 @@ record SequentialDecision(
   private static final String SATURATION = "saturation";
   private static final String SEARCH = "saturation-and-search";
 
-  boolean isKnown() {
-    return order.isPresent() || culprits.isPresent();
-  }
-
   /** Returns whether the violation was proved by a cycle rather than by an exhaustive search. */
   boolean isCycle() {
     return culprits.isPresent() && !algorithm.equals(SEARCH);

@@ -1,7 +1,7 @@
 package dev.ordeal.harness.junit;
 
+import dev.ordeal.results.internal.environment.Setting;
 import dev.ordeal.results.internal.environment.ShellSyntax;
-import dev.ordeal.results.internal.store.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -72,7 +72,7 @@ record GradleBuild(
   public String again(TestName test, Map<String, String> settings) {
     var variables = new LinkedHashMap<String, String>();
     var own = Build.withInvocation(test, settings);
-    options.variables(own).forEach((name, value) -> variables.put(Settings.variable(name), value));
+    options.variables(own).forEach((name, value) -> variables.put(Setting.variable(name), value));
     var words = new StringJoiner(" ").add(command);
     if (!project.isEmpty()) {
       words.add("-p").add(syntax.quote(project));

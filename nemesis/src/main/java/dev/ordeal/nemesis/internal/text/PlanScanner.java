@@ -94,10 +94,6 @@ final class PlanScanner {
     return position >= text.length();
   }
 
-  int position() {
-    return position;
-  }
-
   IllegalArgumentException unexpected(String wanted) {
     var found = peek();
     return failure(

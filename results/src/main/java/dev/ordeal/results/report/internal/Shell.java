@@ -1,17 +1,11 @@
 package dev.ordeal.results.report.internal;
 
-import dev.ordeal.results.internal.environment.ShellSyntax;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Quotes and splits commands for a POSIX shell. */
+/** Splits commands for a POSIX shell. */
 public final class Shell {
   private Shell() {}
-
-  /** Returns the text as one shell word, in single quotes unless it needs none. */
-  public static String quote(String text) {
-    return ShellSyntax.POSIX.quote(text);
-  }
 
   /** Splits a command into words, keeping their quotes. A quoted part is never split. */
   public static List<String> words(String command) {

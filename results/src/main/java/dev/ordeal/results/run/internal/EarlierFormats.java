@@ -41,9 +41,6 @@ public final class EarlierFormats {
           "^Silenced connections were |^The link .* had no faults|^These declared links |"
               + "^The fault .* was left out: ");
 
-  /** Format 9 gives this finding the cause of an interruption, although its history is complete. */
-  private static final String ENDED_AT_CHECK = "The trial ended at a check between two faults.";
-
   private EarlierFormats() {}
 
   /**
@@ -86,6 +83,11 @@ public final class EarlierFormats {
     return new RecordedFacts(links, List.of(), notes, Map.of(), Optional.empty());
   }
 
+  /** Returns whether a finding is the one that format 9 calls an interruption, but is none. */
+  public static boolean isEndAtCheck(Gap gap) {
+    return gap.text().equals("The trial ended at a check between two faults.");
+  }
+
   private static Map<?, ?> verdict(PlainFields old) {
     var verdict = copy(old);
     var evidence = copy(old.object("evidence"));
@@ -102,9 +104,7 @@ public final class EarlierFormats {
           .map(ConclusionJson::plain)
           .toList();
     }
-    return evidence.objects("gap_causes", EarlierFormats::gap).stream()
-        .filter(gap -> !ENDED_AT_CHECK.equals(gap.get("text")))
-        .toList();
+    return evidence.objects("gap_causes", EarlierFormats::gap);
   }
 
   private static Map<?, ?> gap(PlainFields old) {

@@ -52,15 +52,6 @@ public final class TriggersOf {
   }
 
   /**
-   * Returns whether {@code f} is {@code watch} or {@code hit}, the nemesis operations that record a
-   * trigger and inject no fault. {@code watch} records that the fault plan began to wait for a
-   * condition, and {@code hit} that the condition occurred.
-   */
-  public static boolean isTrigger(String f) {
-    return EventCodec.mayHold(f, Watch.class) || EventCodec.mayHold(f, Hit.class);
-  }
-
-  /**
    * Returns the conditions (triggers) that the fault plan waited for in a history, in the order in
    * which it began to wait for them.
    */

@@ -62,10 +62,6 @@ public record Mapping(
       UnaryOperator<String> typing,
       Map<Integer, Integer> callers) {}
 
-  /** The main parts of the {@link Details}. */
-  public record Result(
-      History history, List<String> notes, List<String> preview, List<Assumption> assumptions) {}
-
   /** Opens a file by its name. */
   public interface Opener {
     InputStream open(String name) throws IOException;
@@ -94,12 +90,6 @@ public record Mapping(
     }
     return new Mapping(
         options.withType(word, type == null ? Type.OK : type), all, signatures, traits);
-  }
-
-  /** Reads a file in a format, or else in the detected one. Does not close the stream. */
-  public Result read(InputStream in, @Nullable HistoryFormat format) throws IOException {
-    Details all = details(in, format);
-    return new Result(all.history, all.notes, all.preview, all.assumptions);
   }
 
   /** Reads a file for a check. Does not close the stream. */

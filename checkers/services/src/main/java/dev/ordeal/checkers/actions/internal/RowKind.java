@@ -31,11 +31,6 @@ public record RowKind(String observer, Type type, String text) {
         : new RowKind(observer, Type.TEXT, NUMBERED_WORD.matcher(id).replaceAll("#"));
   }
 
-  /** Returns the kind of all rows of this observer and type. */
-  public RowKind general() {
-    return new RowKind(observer, type, "");
-  }
-
   /** Returns a pattern for {@code otherWriters} that matches the ids of this form. */
   public String pattern() {
     return switch (type) {

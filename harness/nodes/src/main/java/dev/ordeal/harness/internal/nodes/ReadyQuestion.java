@@ -86,11 +86,6 @@ public final class ReadyQuestion {
     }
   }
 
-  /** Returns the name of the node. */
-  public String node() {
-    return node.name();
-  }
-
   /** Returns why the check last failed, including any exception that it threw. */
   public String no() {
     return no;

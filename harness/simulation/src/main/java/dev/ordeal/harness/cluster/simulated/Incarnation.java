@@ -68,10 +68,6 @@ final class Incarnation implements SimulatedHost, SimulatedDisk {
     return program;
   }
 
-  Member member() {
-    return member;
-  }
-
   /** Returns whether the program is paused or stalled. */
   boolean isSuspended() {
     return paused || stalls > 0;

@@ -113,17 +113,6 @@ public final class Proxies {
   }
 
   /**
-   * Creates a proxy without toxics, replacing any existing proxy with that name. A proxy that
-   * already has this address and upstream is left unchanged.
-   *
-   * @throws Refusal with status 500 if the address cannot be bound; the proxy to be replaced
-   *     remains, but is stopped
-   */
-  public ProxyView populate(String name, ListenAddress listen, String upstream, boolean enable) {
-    return populate(name, listen, upstream, enable, List.of());
-  }
-
-  /**
    * Creates or replaces a proxy with the given toxics. A proxy that already has this address and
    * upstream is kept, and its toxics are replaced unless the list is empty.
    *
@@ -235,15 +224,6 @@ public final class Proxies {
     proxy.update(proxy.enabled() ? Optional.empty() : Optional.of(listen), Optional.empty(), true);
     proxy.toxics().removeAll();
     proxy.clients().faults().clear();
-  }
-
-  /**
-   * Adds a connection fault to all the given proxies, or to none. Idempotent.
-   *
-   * @throws Refusal with status 404 if a proxy does not exist
-   */
-  public void addFault(String name, List<String> on, ConnectionFault fault) {
-    addFault(name, on, fault, FaultScope.unlimited());
   }
 
   /** Adds a connection fault of only some requests. */

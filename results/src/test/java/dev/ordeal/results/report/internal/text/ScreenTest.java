@@ -35,10 +35,10 @@ class ScreenTest {
 
   @Test
   void a_word_is_quoted_if_a_shell_would_read_it_otherwise() {
-    assertThat(Shell.quote("-Dtest=Outer#test")).isEqualTo("-Dtest=Outer#test");
-    assertThat(Shell.quote("Outer$Inner")).isEqualTo("'Outer$Inner'");
-    assertThat(Shell.quote("it's")).isEqualTo("'it'\\''s'");
-    assertThat(Shell.quote("")).isEqualTo("''");
+    assertThat(ShellSyntax.POSIX.quote("-Dtest=Outer#test")).isEqualTo("-Dtest=Outer#test");
+    assertThat(ShellSyntax.POSIX.quote("Outer$Inner")).isEqualTo("'Outer$Inner'");
+    assertThat(ShellSyntax.POSIX.quote("it's")).isEqualTo("'it'\\''s'");
+    assertThat(ShellSyntax.POSIX.quote("")).isEqualTo("''");
     assertThat(Shell.words("a 'b c'\\''d e' \"f g\"  h\\ i"))
         .containsExactly("a", "'b c'\\''d e'", "\"f g\"", "h\\ i");
   }

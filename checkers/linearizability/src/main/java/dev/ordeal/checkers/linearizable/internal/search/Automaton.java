@@ -1,6 +1,5 @@
 package dev.ordeal.checkers.linearizable.internal.search;
 
-import dev.ordeal.checkers.Deadline;
 import dev.ordeal.checkers.Model;
 import dev.ordeal.checkers.Model.Call;
 import dev.ordeal.checkers.Model.Illegal;
@@ -59,10 +58,6 @@ final class Automaton<S> {
   private int[] steps = new int[INITIAL_CAPACITY];
   private int size;
   private Numbering<S> states;
-
-  Automaton(Problem problem, Model<S> model) {
-    this(problem, model, SharedWork.until(Deadline.NONE));
-  }
 
   /** Creates an automaton that charges the model's steps to a shared budget. */
   Automaton(Problem problem, Model<S> model, SharedWork budget) {

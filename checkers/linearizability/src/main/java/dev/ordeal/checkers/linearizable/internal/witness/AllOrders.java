@@ -131,11 +131,6 @@ final class AllOrders<S> {
     return few;
   }
 
-  /** Returns an operation's kind of call; see {@link Transitions}. */
-  int kind(int number) {
-    return kinds[number];
-  }
-
   /**
    * Searches for a linearization of the timed operations {@code inTime} and the relaxed operations
    * {@code relaxed}.

@@ -64,11 +64,6 @@ final class Transitions<S> {
     return kind;
   }
 
-  /** Whether a call of this kind never changes a state. */
-  boolean isPure(int kind) {
-    return model.isPure(calls.at(kind));
-  }
-
   /** The number of the state that a call leads to; negative if it is illegal there. */
   int step(int state, int kind) {
     int[] row = steps[kind];

@@ -196,10 +196,6 @@ final class ProxyContainer {
         .findFirst();
   }
 
-  ContainerState state() {
-    return state(container);
-  }
-
   private ContainerState state(GenericContainer<?> one) {
     return engine.call(
         "inspecting the proxy container",

@@ -29,11 +29,6 @@ public final class CustomLinks {
     return links;
   }
 
-  /** Returns a view of a cluster whose {@link Network} records here. */
-  public Cluster watching(Cluster cluster) {
-    return watching(cluster, (links, disturbance) -> {});
-  }
-
   /** Returns a view of a cluster whose {@link Network} records here, and first calls a listener. */
   public Cluster watching(Cluster cluster, BiConsumer<Set<Link>, Disturbance> listener) {
     return new ForwardingCluster(cluster) {

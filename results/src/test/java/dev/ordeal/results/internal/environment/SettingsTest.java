@@ -1,8 +1,7 @@
-package dev.ordeal.results.internal.store;
+package dev.ordeal.results.internal.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.results.internal.environment.Setting;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -13,7 +12,7 @@ class SettingsTest {
 
   @Test
   void the_variable_applies_if_the_property_is_blank() {
-    assertThat(Settings.variable("ordeal.seed")).isEqualTo("ORDEAL_SEED");
+    assertThat(Setting.variable("ordeal.seed")).isEqualTo("ORDEAL_SEED");
     assertThat(Setting.first("7", "8")).hasValue("7");
     assertThat(Setting.first(null, "8")).hasValue("8");
     assertThat(Setting.first(" ", "8")).hasValue("8");
