@@ -751,7 +751,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Every test that is no benchmark. .ci/run installs and starts what they need. -->
+      <!-- The default tests, and those with the tag ci. .ci/run installs and starts what they need. -->
       <id>ci</id>
       <properties>
         <excludedGroups>benchmark | long</excludedGroups>

@@ -13,21 +13,6 @@ import java.util.stream.Stream;
  * shapes only if it stands between shapes, and is not part of an existing name.
  */
 final class ShapeParser {
-  private static final List<Shape> DRAWN =
-      List.of(
-          Shape.ISOLATE_ONE,
-          Shape.ISOLATE_MACHINE,
-          Shape.EVERYBODY,
-          Shape.MINORITY_THIRD,
-          Shape.RING_CUTS,
-          Shape.ONE_PAIR,
-          Shape.CLIENTS,
-          Shape.HALVES,
-          Shape.RANDOM_HALVES,
-          Shape.MAJORITIES_RING,
-          Shape.BRIDGE,
-          Shape.ONE_WAY);
-
   private ShapeParser() {}
 
   /** Parses a shape for a cluster. */
@@ -71,7 +56,7 @@ final class ShapeParser {
     if (link.isPresent()) {
       return Optional.of(Shape.link(link.get().from(), link.get().to()));
     }
-    return DRAWN.stream()
+    return drawn().stream()
         .filter(shape -> shape.word().equals(word.toLowerCase(Locale.ROOT)))
         .findFirst();
   }
@@ -81,7 +66,24 @@ final class ShapeParser {
         "unknown shape '"
             + word
             + "'; the valid shapes are "
-            + DRAWN.stream().map(Shape::word).toList()
+            + drawn().stream().map(Shape::word).toList()
             + ", leader, n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
+  }
+
+  /** Returns the constants of {@link Shape}. */
+  static List<Shape> drawn() {
+    return List.of(
+        Shape.ISOLATE_ONE,
+        Shape.ISOLATE_MACHINE,
+        Shape.EVERYBODY,
+        Shape.MINORITY_THIRD,
+        Shape.RING_CUTS,
+        Shape.ONE_PAIR,
+        Shape.CLIENTS,
+        Shape.HALVES,
+        Shape.RANDOM_HALVES,
+        Shape.MAJORITIES_RING,
+        Shape.BRIDGE,
+        Shape.ONE_WAY);
   }
 }

@@ -46,7 +46,6 @@ class TrialOptionsTest {
           "observed",
           "on",
           "pace",
-          "patience",
           "quiet",
           "recovery",
           "seed",

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,7 +52,8 @@ class SharedClusterTest {
   /** Fails on the data of an earlier run, although the workload claims to tolerate it. */
   private static Verdict startsAtOne(History history) {
     var numbers = history.stream().filter(op -> op.type() == Op.Type.OK).toList();
-    return numbers.isEmpty() || numbers.stream().anyMatch(op -> Long.valueOf(1).equals(op.value()))
+    var values = numbers.stream().map(Op::value).collect(Collectors.toSet());
+    return numbers.isEmpty() || (values.contains(1L) && values.size() == numbers.size())
         ? Verdict.valid()
         : Verdict.of(List.of(Anomaly.of("old-data", "the count is old", numbers.get(0))));
   }
