@@ -106,9 +106,9 @@
     <ordeal.results>${maven.multiModuleProjectDirectory}/results/runs</ordeal.results>
     <!-- Tests end before the optimising JIT pays: without it they take half the CPU.
          Without nodelay, the JDK's HTTP server holds back each response body for 40 ms.
-         The fault silence needs native access, and AssertJ's Byte Buddy would otherwise use Unsafe.
+         The fault silence needs native access, and Netty and AssertJ's Byte Buddy use Unsafe.
          Huge pages save CPU time in a Linux virtual machine, and other systems ignore that option. -->
-    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true --enable-native-access=ALL-UNNAMED -Dnet.bytebuddy.safe=true -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</testJvm>
+    <testJvm>-Xms400m -Xmn200m -Xmx768m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dsun.net.httpserver.nodelay=true --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</testJvm>
     <!-- The order of a module's test classes: those that mostly wait should start first. -->
     <testOrder>alphabetical</testOrder>
     <trialOrder>reversealphabetical</trialOrder>
