@@ -8,6 +8,7 @@ import dev.ordeal.history.Corpora;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * between the history formats.
  */
 @Corpora.ThirdParty
+@Tag("ci")
 class ThirdPartyCorporaTest {
   static List<KnownHistory> known() throws IOException {
     return KnownHistory.in(Corpora.thirdParty());

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * histories of Elle's own test suite.
  */
 @Corpora.ThirdParty
+@Tag("ci")
 class ElleHistoriesTest {
   private static final Pattern KEYWORD = Pattern.compile(":([a-z][a-z-]+)");
 

@@ -4,11 +4,13 @@ import dev.ordeal.history.Corpora;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that histories published by other checkers satisfy exactly their known levels. */
 @Corpora.ThirdParty
+@Tag("ci")
 class PublishedIsolationCorpusTest {
   private static Path corpus() {
     return Corpora.thirdParty().resolve("isolation");
