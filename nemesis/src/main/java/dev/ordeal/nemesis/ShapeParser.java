@@ -56,7 +56,7 @@ final class ShapeParser {
     if (link.isPresent()) {
       return Optional.of(Shape.link(link.get().from(), link.get().to()));
     }
-    return drawn().stream()
+    return constants().stream()
         .filter(shape -> shape.word().equals(word.toLowerCase(Locale.ROOT)))
         .findFirst();
   }
@@ -66,12 +66,12 @@ final class ShapeParser {
         "unknown shape '"
             + word
             + "'; the valid shapes are "
-            + drawn().stream().map(Shape::word).toList()
+            + constants().stream().map(Shape::word).toList()
             + ", leader, n1|n2, n1->n2, n1|rest, and lists such as n1|n2,n2|n3");
   }
 
   /** Returns the constants of {@link Shape}. */
-  static List<Shape> drawn() {
+  static List<Shape> constants() {
     return List.of(
         Shape.ISOLATE_ONE,
         Shape.ISOLATE_MACHINE,

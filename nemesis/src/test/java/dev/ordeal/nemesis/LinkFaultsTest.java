@@ -58,7 +58,7 @@ class LinkFaultsTest extends SimulatedFaults {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.ShapeParser#drawn")
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#constants")
   void every_shape_is_confirmed(Shape shape) throws Exception {
     assertThat(inject(Fault.slow(shape, LATE), testbed.cluster())).containsEntry("bit", true);
   }

@@ -21,7 +21,7 @@ class PartitionTest extends SimulatedFaults {
   private static final int DRAWS = 10;
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.ShapeParser#drawn")
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#constants")
   void a_shape_cuts_exactly_its_links_and_its_healing_restores_all(Shape shape) throws Exception {
     for (Cut cut : Cut.values()) {
       var fault = Fault.partition(shape, cut).withoutTraffic();

@@ -88,7 +88,7 @@ class ShapeTest {
   }
 
   @ParameterizedTest
-  @MethodSource("dev.ordeal.nemesis.ShapeParser#drawn")
+  @MethodSource("dev.ordeal.nemesis.ShapeParser#constants")
   void the_same_draw_gives_the_same_grudge(Shape shape) {
     assertThat(drawn(shape, FIVE, 7)).isEqualTo(drawn(shape, FIVE, 7));
   }

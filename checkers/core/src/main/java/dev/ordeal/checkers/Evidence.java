@@ -74,8 +74,12 @@ public record Evidence(
 
   /** Returns evidence that consists of one note, which should be a full sentence. */
   public static Evidence noting(String note) {
-    return new Evidence(
-        Map.of(), Map.of(), List.of(), List.of(note), List.of(), Map.of(), List.of());
+    return noting(List.of(note));
+  }
+
+  /** Returns evidence that consists of these notes, in the default category. */
+  public static Evidence noting(List<String> notes) {
+    return new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of());
   }
 
   /** Returns evidence that contains only the given notes, all in the category {@code kind}. */

@@ -161,8 +161,7 @@ final class CheckerChoice {
                       value -> wording.on(startingAt(value))));
         }
         List<String> notes = notes(checker, renamed, history, verdict);
-        return verdict.withEvidence(
-            new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of()));
+        return verdict.withEvidence(Evidence.noting(notes));
       }
 
       @Override

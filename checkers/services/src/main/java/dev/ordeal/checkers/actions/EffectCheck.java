@@ -136,8 +136,7 @@ final class EffectCheck {
     return doubts
         .verdict(findings, ofRows)
         .withEvidence(Evidence.missing(untested))
-        .withEvidence(
-            new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of()));
+        .withEvidence(Evidence.noting(notes));
   }
 
   /**

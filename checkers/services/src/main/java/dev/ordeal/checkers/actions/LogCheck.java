@@ -20,7 +20,6 @@ import dev.ordeal.history.internal.Notation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -63,11 +62,7 @@ final class LogCheck {
     }
     return doubts
         .verdict(findings)
-        .withEvidence(
-            Evidence.of(obligations)
-                .and(
-                    new Evidence(
-                        Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of())));
+        .withEvidence(Evidence.of(obligations).and(Evidence.noting(notes)));
   }
 
   /** Returns whether events were reordered or runs overlapped. */

@@ -53,7 +53,7 @@ public final class SuspiciousEndings {
     }
     endings.unfound().ifPresent(notes::add);
     notes.addAll(endings.unknown());
-    return new Evidence(Map.of(), Map.of(), List.of(), notes, List.of(), Map.of(), List.of())
+    return Evidence.noting(notes)
         .and(Evidence.noting(Evidence.NoteKind.OBSERVATION, endings.unsent().stream().toList()));
   }
 

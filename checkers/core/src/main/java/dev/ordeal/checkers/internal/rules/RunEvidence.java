@@ -107,7 +107,8 @@ public final class RunEvidence {
               + String.join(", ", roles.others())
               + ".");
     }
-    return new Evidence(tallies, faults.all(), List.of(), notes, List.of(), Map.of(), List.of())
+    return new Evidence(tallies, faults.all(), List.of())
+        .and(Evidence.noting(notes))
         .and(FaultNotes.of(timeline))
         .and(Evidence.noting(NoteKind.OBSERVATION, standstills.notes()))
         .and(Evidence.missing(gaps));

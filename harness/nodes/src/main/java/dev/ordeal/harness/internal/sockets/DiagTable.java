@@ -17,17 +17,19 @@ final class DiagTable {
   /** The bits of the states from ESTABLISHED to CLOSING, without that of TIME_WAIT. */
   private static final int NOT_IN_TIME_WAIT = 0xffe & ~(1 << 6);
 
-  private static boolean isUsed;
   private static boolean hasFailed;
 
   private DiagTable() {}
 
+  private static boolean isAvailable(Platform platform) {
+    return !hasFailed && platform.isLinux() && platform.proc().equals(Proc.LOCAL);
+  }
+
   /** Returns the sockets, or empty if sock_diag is unavailable or lists none. */
   static synchronized Optional<List<TcpSocket>> read(Platform platform) {
-    if (hasFailed || !platform.isLinux() || !platform.proc().equals(Proc.LOCAL)) {
+    if (!isAvailable(platform)) {
       return Optional.empty();
     }
-    isUsed = true;
     try {
       var messages = new ByteArrayOutputStream();
       hasFailed = !SockDiag.list(Kernel.get(), NOT_IN_TIME_WAIT, false, messages);
@@ -39,10 +41,10 @@ final class DiagTable {
     }
   }
 
-  /** Returns the known {@linkplain UnixPeers peers of Unix sockets}. Call {@link #read} first. */
-  static synchronized Map<Long, Long> unixPeers() {
+  /** Returns the known {@linkplain UnixPeers peers of Unix sockets}. */
+  static synchronized Map<Long, Long> unixPeers(Platform platform) {
     try {
-      return hasFailed || !isUsed ? Map.of() : UnixPeers.read(Kernel.get());
+      return isAvailable(platform) ? UnixPeers.read(Kernel.get()) : Map.of();
     } catch (IOException unavailable) {
       return Map.of();
     }

@@ -29,6 +29,7 @@ public final class LocalSockets {
 
   private static final String SOCKET = "socket:[";
 
+  private final Platform platform;
   private final Proc proc;
   private final boolean hasProc;
   private final List<TcpSocket> all;
@@ -45,9 +46,10 @@ public final class LocalSockets {
    * connections, they are most of the table.
    */
   public LocalSockets(Platform platform) {
+    this.platform = platform;
     this.proc = platform.proc();
     this.hasProc = proc.exists();
-    Tables tables = tablesOrNone(platform);
+    Tables tables = tablesOrNone();
     this.all = tables.tcp;
     this.listenersByPort =
         all.stream()
@@ -60,7 +62,7 @@ public final class LocalSockets {
   /** The sockets with their owners. */
   record Tables(List<TcpSocket> tcp, List<TcpSocket> udp) {}
 
-  private Tables tablesOrNone(Platform platform) {
+  private Tables tablesOrNone() {
     if (hasProc) {
       return new Tables(
           DiagTable.read(platform).orElseGet(this::printedTable),
@@ -133,7 +135,7 @@ public final class LocalSockets {
     }
     var own = new HashSet<Long>();
     addKeys(THIS_JVM, own);
-    var peers = DiagTable.unixPeers();
+    var peers = DiagTable.unixPeers(platform);
     return UnixSockets.accepted(unix, key -> peers.isEmpty() || own.contains(peers.get(key)))
         .filter(served::contains)
         .sorted()

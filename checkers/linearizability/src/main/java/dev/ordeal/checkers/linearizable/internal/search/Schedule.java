@@ -240,7 +240,7 @@ final class Schedule {
   private void mark(int operation, boolean isConflict) {
     if (conflicts.contains(operation) != isConflict) {
       conflicts.flip(operation);
-      change += (isConflict ? 1 : -1) * ((long) (1 + penalties[operation]));
+      change += (isConflict ? 1 : -1) * (1L + penalties[operation]);
     }
   }
 }
