@@ -396,6 +396,16 @@ class PageInBrowserTest {
   }
 
   @Test
+  void a_filter_with_the_name_of_a_javascript_method_is_text() throws Exception {
+    opens("");
+
+    browser.findElement(By.id("query")).sendKeys("valueOf:x");
+
+    assertThat(text("found")).startsWith("0 of 7 operations");
+    assertThat(browser.manage().logs().get(LogType.BROWSER).getAll()).isEmpty();
+  }
+
+  @Test
   void the_timeline_zooms_by_keys_and_a_link_shows_the_same_part() throws Exception {
     opens("");
     var timeline = browser.findElement(By.id("timeline"));
