@@ -16,7 +16,6 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <testForks>1</testForks>
     <projects/>
     <projects.jdk>${java.home}</projects.jdk>
   </properties>

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,13 +16,8 @@ record Example(Path folder, BuildTool tool) {
   static final Path ALL = Path.of("../../examples").toAbsolutePath().normalize();
   private static final Path TARGET = Path.of("target").toAbsolutePath();
 
-  private static final int ATTEMPTS = 3;
-
   /** Finds the names of the tests of single experiments. */
   private static final Pattern EXPERIMENT = Pattern.compile("baseline|: (?!all experiments)");
-
-  private static final Pattern MISSED_RACE =
-      Pattern.compile("expected the anomaly .*, but found none");
 
   /** The version of Ordeal that the examples declare: the default of the root pom. */
   private static final Pattern REVISION = Pattern.compile("<revision>(.+)</revision>");
@@ -114,10 +108,6 @@ record Example(Path folder, BuildTool tool) {
     environment.put("ORDEAL_SEED", System.getProperty("ordeal.seed", ""));
     var build = new Build(folder, reports, environment);
     var failures = build.run(command);
-    for (int attempt = 2; attempt <= ATTEMPTS && missedOnlyRaces(failures.values()); attempt++) {
-      System.out.printf("%s, attempt %d, after %s%n", folder.getFileName(), attempt, failures);
-      failures = build.run(command);
-    }
     long tests = Pattern.compile("@Test(Factory)?\\b").matcher(sources(suffix)).results().count();
     assertThat(failures.keySet())
         .as(build.output())
@@ -146,14 +136,5 @@ record Example(Path folder, BuildTool tool) {
     }
     boolean hasDatabase = tests.contains("Sql.at") || tests.contains("ShopInvariants");
     return hasDatabase ? "app->db: lose the response to COMMIT" : ": kill";
-  }
-
-  /**
-   * Returns whether tests failed only because they did not hit the race of a buggy system. A failed
-   * trial of a correct system is never repeated.
-   */
-  private static boolean missedOnlyRaces(Collection<String> results) {
-    var failures = results.stream().filter(failure -> !failure.isEmpty()).toList();
-    return !failures.isEmpty() && failures.stream().allMatch(MISSED_RACE.asPredicate());
   }
 }

@@ -19,18 +19,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Copies each project in {@code examples}, as a user would, and runs it on this build's jars. The
- * trials of the Spring Boot applications take minutes, so they are in {@link ShopIT}, {@link
- * BookingIT} and {@link SpringBootExampleIT}.
+ * examples whose trials take minutes are in {@link OrdersIT}, {@link ShopIT}, {@link BookingIT} and
+ * {@link SpringBootExampleIT}.
  */
 class ExamplesIT {
   private static final List<String> WITH_OWN_TEST =
-      List.of("booking", "cluster", "shop", "spring-boot");
+      List.of("booking", "cluster", "orders", "shop", "spring-boot");
 
   /**
    * The manual's tutorials take their code from these, so every CI build runs them. The trials of
    * {@code cluster} take minutes, so CI only compiles that example.
    */
-  private static final List<String> TUTORIALS = List.of("custom-workload", "orders", "simulation");
+  private static final List<String> TUTORIALS = List.of("custom-workload", "simulation");
 
   static List<String> others() throws IOException {
     try (Stream<Path> files = Files.list(Example.ALL)) {
@@ -76,15 +76,6 @@ class ExamplesIT {
   void an_example_that_the_guide_quotes_compiles(String name)
       throws IOException, InterruptedException {
     Example.copy(name).assertCompiles();
-  }
-
-  @Test
-  @Tag("benchmark")
-  void the_trial_of_the_compose_guide_passes() throws IOException, InterruptedException {
-    Programs.assumeInstalled();
-    Engine.problem().ifPresent(Assumptions::abort);
-    Example.copy("orders", "orders in compose")
-        .assertIntegrationTestsPass(LocalImages.environment());
   }
 
   private static void assertPasses(String name, Map<String, String> environment)
