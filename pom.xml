@@ -120,8 +120,8 @@
     <!-- The type of a dependency on another module's test helpers. A build that compiles no tests has no such jars. -->
     <testHelpers>test-jar</testHelpers>
 
-    <!-- Tests have three levels: no tag, ci, and benchmark or long. The profiles of those names select the other two. -->
-    <excludedGroups>ci | benchmark | long</excludedGroups>
+    <!-- Tests have three levels: no tag, ci and benchmark. The profiles of those names select the other two. -->
+    <excludedGroups>ci | benchmark</excludedGroups>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 
     <!-- The seed is pinned, so that the build does not depend on luck. The benchmarks derive theirs from the time. -->
@@ -751,10 +751,10 @@
       </build>
     </profile>
     <profile>
-      <!-- The default tests, and those with the tag ci. .ci/run installs and starts what they need. -->
+      <!-- Every test that is no benchmark. .ci/run installs and starts what they need. -->
       <id>ci</id>
       <properties>
-        <excludedGroups>benchmark | long</excludedGroups>
+        <excludedGroups>benchmark</excludedGroups>
         <ordeal.again>mvn verify -Pci -Dit.test=</ordeal.again>
       </properties>
       <modules>
@@ -771,7 +771,7 @@
         <property><name>test</name></property>
       </activation>
       <properties>
-        <excludedGroups>benchmark | long</excludedGroups>
+        <excludedGroups>benchmark</excludedGroups>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
@@ -782,7 +782,7 @@
       </activation>
       <properties>
         <skipUnitTests>true</skipUnitTests>
-        <excludedGroups>benchmark | long</excludedGroups>
+        <excludedGroups>benchmark</excludedGroups>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
     </profile>
@@ -790,7 +790,7 @@
       <!-- The benchmarks, with fresh seeds, one class at a time. .ci/benchmark installs and starts what they need. -->
       <id>benchmark</id>
       <properties>
-        <groups>benchmark | long</groups>
+        <groups>benchmark</groups>
         <excludedGroups/>
         <ordeal.seed/>
         <ordeal.seeds.first>${maven.build.timestamp}</ordeal.seeds.first>

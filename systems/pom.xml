@@ -16,6 +16,7 @@
     <module.name>ordeal.systems</module.name>
     <!-- Its samples run in real time, and mostly wait. -->
     <testForks>3</testForks>
+    <trialForks>4</trialForks>
     <concurrentTests>true</concurrentTests>
     <!-- CoreTrial takes longest, so it should start early. -->
     <trialOrder>alphabetical</trialOrder>

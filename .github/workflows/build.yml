@@ -31,7 +31,7 @@ jobs:
           name: runs
           path: results/runs
 
-  # The lint and the tests of the level ci. Some of those tests need root.
+  # The lint, and every test that is no benchmark. Some of those tests need root.
   everything:
     runs-on: ubuntu-latest
     timeout-minutes: 90

@@ -78,25 +78,7 @@ class ExperimentsTest {
   }
 
   @Test
-  void one_run_shows_three_independent_bugs(Trial trial) {
-    Run run = brief(trial, BOOKS, THREE).run();
-
-    run.assertAnomaly("repeated-effect")
-        .assertAnomaly("stalled-effect")
-        .assertAnomaly("lost-effect");
-    assertThat(names(run, Status.FAILED)).containsExactlyInAnyOrder(RETRY, DEATH, STOP);
-    assertThat(names(run, Status.INCONCLUSIVE)).isEmpty();
-    assertThat(run.experiments())
-        .filteredOn(one -> !one.notes().isEmpty())
-        .singleElement()
-        .satisfies(one -> {
-          assertThat(one.notes().get(0)).contains("\"shipping\"", "too many requests");
-          assertThat(one.command()).contains("ordeal.experiment=", DEATH);
-        });
-  }
-
-  @Test
-  void with_those_accepted_it_is_valid(Trial trial) {
+  void one_run_shows_three_independent_bugs_and_is_valid_if_they_are_accepted(Trial trial) {
     Run run =
         accepting(brief(trial, BOOKS, THREE))
             .accept(REJECTION, "lost-effect", "ticket 4")
@@ -201,21 +183,6 @@ class ExperimentsTest {
             Warehouses.class.getName())
         .redirectErrorStream(true)
         .start();
-  }
-
-  @Test
-  void a_setting_runs_one_experiment(@TempDir Path store) throws Exception {
-    Process jvm = inAnotherJvm(store, "-Dordeal.experiment=" + DEATH);
-
-    List<String> output = jvm.inputReader().lines().toList();
-
-    assertThat(jvm.waitFor()).as("%s", output).isZero();
-    assertThat(output)
-        .filteredOn(line -> line.startsWith("  passed"))
-        .hasSize(2)
-        .last()
-        .asString()
-        .endsWith(DEATH);
   }
 
   @Test

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Kills programs that hold a correct lock, which the operating system then releases. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class KilledHolderTest {
   /** Serves a file lock. The arguments are the program's address and the file. */

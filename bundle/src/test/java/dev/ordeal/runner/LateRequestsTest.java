@@ -30,7 +30,6 @@ class LateRequestsTest {
   }
 
   @Test
-  @Tag("long")
   void it_has_not_run_if_the_sender_backs_off(Trial trial) {
     Run run = run(trial, Warehouse.Bug.BACKS_OFF);
 

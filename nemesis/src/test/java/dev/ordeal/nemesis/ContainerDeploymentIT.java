@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests rolling deployments of containers. */
 @RequiresContainers
-@Tag("long")
+@Tag("ci")
 class ContainerDeploymentIT extends DeploymentTest {
   @Override
   Service program(String version) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Tests the failover of a host name that a container uses. */
 @RequiresContainers
-@Tag("long")
+@Tag("ci")
 class ContainerFailoverIT extends FailoverTest {
   @Override
   Service app() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Injects the faults of real nodes into containers. */
 @RequiresContainers
-@Tag("long")
+@Tag("ci")
 class RealContainerFaultsIT extends RealFaults {
 
   @Override

@@ -92,11 +92,6 @@ public final class Clusters {
     return Backends.processes(NODES, Main.class, system);
   }
 
-  /** Returns a cluster of child JVMs that never sync their disks. */
-  public static ProcessBackend processesUnsynced(String system) {
-    return Backends.processes(NODES, UnsyncedMain.class, system);
-  }
-
   /** Returns a cluster with one container per node. */
   public static ContainerBackend containers(String system) {
     return Backends.containers(NODES, system);

@@ -60,7 +60,6 @@ class HostsTrial {
   }
 
   @Test
-  @Tag("long")
   void a_random_partition_of_nodes_that_share_a_host_is_rejected(Trial trial) {
     var random = ring(trial, "ring-atomic").faults(partition(Shape.HALVES).every(ofSeconds(2)));
 
@@ -69,7 +68,6 @@ class HostsTrial {
 
   /** Suspending the {@code ssh} processes of a host silences it, as a failed network would. */
   @Test
-  @Tag("long")
   void a_lost_host_ends_the_trial(Trial trial) {
     Run run =
         ring(trial, "ring-atomic")

@@ -20,17 +20,6 @@ public final class WholeMachine implements InvocationInterceptor {
   public void interceptTestMethod(
       Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
       throws Throwable {
-    alone(test);
-  }
-
-  @Override
-  public void interceptTestTemplateMethod(
-      Invocation<Void> test, ReflectiveInvocationContext<Method> method, ExtensionContext context)
-      throws Throwable {
-    alone(test);
-  }
-
-  private static void alone(Invocation<Void> test) throws Throwable {
     Files.createDirectories(LOCK.getParent());
     try (var file = FileChannel.open(LOCK, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
       var _ = file.lock();

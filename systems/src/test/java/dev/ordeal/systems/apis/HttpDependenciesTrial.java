@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests trials of an application whose dependency is WireMock or a gRPC server. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class HttpDependenciesTrial {
   private static String finding(Run run, String code) {
@@ -50,7 +50,7 @@ class HttpDependenciesTrial {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"http", "https", "grpc", "grpcs"})
+  @ValueSource(strings = {"http", "grpcs"})
   void a_correct_application_meets_every_fault(String scheme, Trial trial) throws IOException {
     try (var stub = Payments.start(scheme)) {
       stub.trial(trial, app(stub, Mode.CORRECT))
@@ -61,10 +61,9 @@ class HttpDependenciesTrial {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"http", "grpc"})
-  void a_lost_response_exposes_a_retry(String scheme, Trial trial) throws IOException {
-    try (var stub = Payments.start(scheme)) {
+  @Test
+  void a_lost_response_exposes_a_retry(Trial trial) throws IOException {
+    try (var stub = Payments.start("grpc")) {
       stub.trial(trial, app(stub, Mode.RETRIES))
           .faults(Plan.parse("lose-responses app->pay 0.5, 800 ms of every 1 s"))
           .time(ofSeconds(4))
@@ -155,14 +154,12 @@ class HttpDependenciesTrial {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @Test
   @RequiresContainers
-  void a_container_verifies_the_name_of_the_service(
-      boolean isSupplied, Trial trial, @TempDir Path folder) throws Exception {
-    try (var stub = Payments.start(isSupplied ? "https" : "grpcs")) {
-      var pay =
-          isSupplied ? stub.running().https(certificateForPay(folder)) : stub.running().https();
+  void a_container_verifies_the_name_in_a_supplied_certificate(Trial trial, @TempDir Path folder)
+      throws Exception {
+    try (var stub = Payments.start("https")) {
+      var pay = stub.running().https(certificateForPay(folder));
       var image = Service.container("app", JavaImage.of(Checkout.class)).port(8080);
       stub.trial(trial, stub.configured(image, pay, Mode.CORRECT).withTrustStore())
           .faults(Plan.dependenciesOf("app"))

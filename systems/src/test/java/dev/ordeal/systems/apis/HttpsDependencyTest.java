@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the way from {@code Service.https()} to a verdict, with WireMock and the JDK's client. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class HttpsDependencyTest {
   static final Plan ERRORS = Plan.parse("http-error app->pay 503 after 0.5, 800 ms of every 1 s");

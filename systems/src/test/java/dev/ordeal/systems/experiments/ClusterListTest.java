@@ -217,7 +217,6 @@ class ClusterListTest {
   }
 
   @Test
-  @Tag("long")
   void a_run_in_which_only_a_mix_fails_is_shrunk() {
     var programs = Systems.named("raft", Map.of());
     Trial loud = Trial.named("list").seed(1).store(RunStore.at(folder).withoutReports());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that a fault which meets only a part of the traffic does not count as a tested link. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class LinkObligationsTest {
   static final Plan LOSSES = Plan.parse("lose-responses app->ledger 0.5, 800 ms of every 1 s");

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests that links are proven, and bypasses found, without the tools of Linux. */
-@Tag("long")
+@Tag("ci")
 class OtherPlatformsIT {
   @ParameterizedTest
   @EnumSource

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the outcomes that a {@link Checkout} must have on every platform, without a waiver. */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class PortableLinksTrial {
   private static final Actions ORDERS =

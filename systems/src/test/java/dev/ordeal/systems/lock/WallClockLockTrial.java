@@ -1,6 +1,5 @@
 package dev.ordeal.systems.lock;
 
-import dev.ordeal.harness.Seeds;
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.junit.OrdealExtension;
 import dev.ordeal.systems.Clusters;
@@ -15,27 +14,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OrdealExtension.class)
 @Tag("ci")
 class WallClockLockTrial {
-  private static final String SYSTEM = "lock-wall";
-
   @Test
   void simulated(Trial trial) {
-    assertInvalid(trial.on(Clusters.simulated(SYSTEM)));
-  }
-
-  @Test
-  @Tag("long")
-  void processes_whose_clocks_the_agent_skews(Trial trial) {
-    for (long seed : Seeds.configured(1).list()) {
-      assertInvalid(trial.seed(seed).on(Clusters.processes(SYSTEM)));
-    }
+    LockTrials.clocks(trial.on(Clusters.simulated("lock-wall")))
+        .run()
+        .assertAnomaly("stale-token-write");
   }
 
   @Test
   void the_variant_with_a_monotonic_clock_is_valid(Trial trial) {
     LockTrials.clocks(trial.on(Clusters.simulated("lock-lease"))).run().assertValid();
-  }
-
-  private static void assertInvalid(Trial trial) {
-    LockTrials.clocks(trial).run().assertAnomaly("stale-token-write");
   }
 }

@@ -23,7 +23,7 @@ import org.testcontainers.containers.GenericContainer;
 import redis.clients.jedis.Jedis;
 
 /** Kills a Redis that syncs each write, but to a tmpfs. */
-@Tag("long")
+@Tag("ci")
 @RequiresRedis
 @RequiresContainers
 @ExtendWith(OrdealExtension.class)

@@ -55,7 +55,6 @@ class SetupSabotageTrial {
 
   @ParameterizedTest
   @CsvSource({"LOSSY, link-bypassed", "RESETS, link-(bypassed|unverified)"})
-  @Tag("long")
   void an_exploration_of_an_application_that_bypasses_its_link(Trait trait, String code) {
     var trial = Forwarders.trial(Trial.named("bypassed").seed(1).quiet(), trait, Trait.BYPASSES);
     var result = Exploration.of(trial).atMostRuns(1).run(Duration.ofSeconds(10));

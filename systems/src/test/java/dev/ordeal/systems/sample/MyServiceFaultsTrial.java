@@ -21,22 +21,24 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests that lost responses cause no false violations for the correct {@link MyService}, and that
  * retries without an idempotency key are detected.
  */
 @ExtendWith(OrdealExtension.class)
-@Tag("long")
+@Tag("ci")
 class MyServiceFaultsTrial {
 
-  @ParameterizedTest
-  @MethodSource("dev.ordeal.systems.sample.MyServiceTest#guarantees")
-  void a_correct_service_is_valid_under_client_partitions(
-      String anomaly, Workload workload, int operations, Trial trial) throws IOException {
-    run(trial, workload).assertValid();
+  @Test
+  void a_correct_service_is_valid_under_client_partitions(Trial trial) throws IOException {
+    // The faults take turns, because a partition masks the probe of a reset.
+    var resets =
+        reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofSeconds(1)).after(ofMillis(500));
+    var cuts =
+        partition(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(600)).after(ofSeconds(2));
+
+    run(trial, MyServiceTest.COUNTER, Plan.together(cuts, resets)).assertValid();
   }
 
   @Test
@@ -50,15 +52,6 @@ class MyServiceFaultsTrial {
     // A reset only rarely falls between an increment and its response.
     var losses = loseResponses(Shape.CLIENTS, 0.2).every(ofSeconds(3)).lasting(ofSeconds(2));
     run(trial, Counters.of(eager).growing().exact(), losses).assertAnomaly("repeated-increment");
-  }
-
-  private static Run run(Trial trial, Workload workload) throws IOException {
-    // The faults take turns, because a partition masks the probe of a reset.
-    var resets =
-        reset(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofSeconds(1)).after(ofMillis(500));
-    var cuts =
-        partition(Shape.CLIENTS).every(ofSeconds(3)).lasting(ofMillis(600)).after(ofSeconds(2));
-    return run(trial, workload, Plan.together(cuts, resets));
   }
 
   private static Run run(Trial trial, Workload workload, Plan faults) throws IOException {

@@ -131,7 +131,6 @@ class ProxyBypassTest {
   }
 
   @Test
-  @Tag("long")
   void a_single_node_that_bypasses_its_links_is_named(Trial trial) {
     var halves = partitioned(trial, partition(Shape.HALVES));
     assertThat(message(halves.on(nodes(Set.of("n3")))))
@@ -226,7 +225,6 @@ class ProxyBypassTest {
   }
 
   @Test
-  @Tag("long")
   void a_plan_can_declare_that_no_traffic_is_expected(Trial trial) {
     var intended = partition(Shape.HALVES).withoutTraffic();
     RealNodes.assertValid(partitioned(trial, intended).on(nodes(Set.of("n2", "n3"))));

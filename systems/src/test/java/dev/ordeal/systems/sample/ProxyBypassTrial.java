@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Runs the system of {@link ProxyBypassTest} with nodes that have their own IP addresses, in
  * network namespaces and in containers.
  */
-@Tag("long")
+@Tag("ci")
 @ExtendWith(OrdealExtension.class)
 class ProxyBypassTrial {
 

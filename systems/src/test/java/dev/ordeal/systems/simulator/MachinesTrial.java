@@ -107,7 +107,6 @@ class MachinesTrial {
   }
 
   @Test
-  @Tag("long")
   void simulated(Trial trial) {
     all_simulated(Kind.LOCK, trial);
   }
@@ -126,7 +125,7 @@ class MachinesTrial {
   /** Runs on the engines that {@code .ci/swarm.sh up} starts. */
   @ParameterizedTest
   @EnumSource
-  @Tag("long")
+  @Tag("benchmark")
   @EnabledIfSystemProperty(named = SWARM, matches = ".+", disabledReason = "no swarm")
   void containers(Kind kind, Trial trial) {
     var swarm = Swarm.of(System.getProperty(SWARM));

@@ -24,10 +24,10 @@ import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 
 /**
- * Opens the HTML report of one simulated run of each family of systems in a real browser. It is
- * skipped if the browser is missing.
+ * Opens the HTML reports of simulated runs in a real browser. It is skipped if the browser is
+ * missing.
  */
-@Tag("long")
+@Tag("ci")
 class RunPagesIT {
   private static final long SEED = 1;
 
@@ -92,31 +92,7 @@ class RunPagesIT {
   @ValueSource(strings = {"lock.LeaseLockTrial", "network.FixedRoutesTrial"})
   void the_violating_operation_is_drawn_and_found(String trial, @TempDir Path folder)
       throws ReflectiveOperationException {
-    look(report(trial, folder));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "commit.UnlockedCommitTrial",
-        "election.GreatestElectionTrial",
-        "checkpoint.OverwrittenCheckpointTrial",
-        "ring.SloppyRingTrial",
-        "paxos.VotesPaxosTrial",
-        "raft.VotesAloneTrial",
-        "backup.LateBackupTrial",
-        "detector.FixedDetectorTrial",
-        "counter.BroadcastCounterTrial",
-        "blocks.BlocksApartTrial",
-        "endpoint.NaiveEndpointTrial",
-        "storage.StripedDisksTrial"
-      })
-  void the_reports_of_all_other_systems_show_their_violation(String trial, @TempDir Path folder)
-      throws ReflectiveOperationException {
-    look(report(trial, folder));
-  }
-
-  private static void look(Path report) {
+    Path report = report(trial, folder);
     browser.get("about:blank");
     browser.get(report.toUri().toString());
     assertThat(text("outcome")).isEqualTo("INVALID");

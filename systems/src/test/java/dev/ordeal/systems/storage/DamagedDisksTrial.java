@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(OrdealExtension.class)
 @Tag("ci")
 class DamagedDisksTrial {
-  static final Set<String> WRONG_DATA = Set.of("lost-write", "stale-read", "thin-air-read");
+  private static final Set<String> WRONG_DATA = Set.of("lost-write", "stale-read", "thin-air-read");
 
   private static Trial on(Trial trial, Backend backend) {
     return trial
@@ -81,12 +81,12 @@ class DamagedDisksTrial {
     run.assertAnomaly(WRONG_DATA);
   }
 
-  static Run list(Trial trial, Backend backend, String experiments) {
+  private static Run list(Trial trial, Backend backend, String experiments) {
     return ExperimentSelection.only(
         experiments, on(trial, backend.toleratesFileDamage()).allExperiments()::run);
   }
 
-  static List<String> damage(Run run, Status status) {
+  private static List<String> damage(Run run, Status status) {
     return run.experiments().stream()
         .filter(one -> one.name().contains(": damage ") && one.status() == status)
         .map(ExperimentResult::name)
@@ -94,7 +94,6 @@ class DamagedDisksTrial {
   }
 
   @Test
-  @Tag("long")
   void the_list_passes_the_verified_array(Trial trial) {
     Run run = list(trial, Clusters.simulated("storage-verified"), "*: damage *").assertValid();
 

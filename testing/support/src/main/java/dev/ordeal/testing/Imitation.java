@@ -1,7 +1,7 @@
 package dev.ordeal.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.console.ConsoleLauncher;
 
@@ -21,6 +22,7 @@ public enum Imitation {
   NO_PERL;
 
   private static final Duration LIMIT = Duration.ofMinutes(20);
+  private static final Pattern SKIPPED = Pattern.compile("[1-9]\\d* \\w+ (skipped|aborted) +]");
 
   /**
    * Asserts that tests pass on this platform, and that none is skipped.
@@ -35,7 +37,12 @@ public enum Imitation {
             && System.getProperty("user.name").equals("root"),
         "an imitation needs Linux and root");
     var command = new ArrayList<>(java(folder.resolve("jdk")));
-    command.addAll(List.of(ConsoleLauncher.class.getName(), "execute", "--disable-ansi-colors"));
+    command.addAll(
+        List.of(
+            ConsoleLauncher.class.getName(),
+            "execute",
+            "--disable-ansi-colors",
+            "--fail-if-no-tests"));
     Stream.of(methods)
         .forEach(name -> command.add("--select-method=" + tests.getName() + "#" + name));
     Path log = folder.resolve("log");
@@ -48,7 +55,7 @@ public enum Imitation {
     }
     String output = Files.readString(log);
     assertEquals(0, process.waitFor(), output);
-    assertTrue(output.contains(" " + methods.length + " tests successful"), output);
+    assertFalse(SKIPPED.matcher(output).find(), output);
   }
 
   private List<String> java(Path jdk) {

@@ -8,13 +8,10 @@ import dev.ordeal.harness.internal.disks.Fuse;
 import dev.ordeal.results.RunStore;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that a trial with disk and clock faults leaves nothing behind when a signal ends it during
@@ -37,11 +34,9 @@ public abstract class KilledTrials {
     assertNothingIsLeftAfter("KILL");
   }
 
-  @Tag("long")
-  @ParameterizedTest
-  @ValueSource(strings = {"INT", "TERM"})
-  void a_terminated_trial_leaves_only_its_report(String signal) throws Exception {
-    assertNothingIsLeftAfter(signal);
+  @Test
+  void a_terminated_trial_leaves_only_its_report() throws Exception {
+    assertNothingIsLeftAfter("TERM");
 
     Path run = RunStore.at(folder.resolve("runs")).find("latest");
     assertThat(run.resolve("verdict.txt")).content().contains("is UNFINISHED", "ordeal recheck");

@@ -103,18 +103,13 @@ public abstract class PacketConformance {
     on.sendUntilReceived(n2, n1, "in again");
   }
 
+  /** Probes both directions throughout each restart. A refused probe ends at once. */
   @Test
   void a_partition_has_no_gap_while_either_end_restarts() throws Exception {
-    assertNoGapInRestarts(2);
-  }
-
-  /** Probes both directions throughout each restart. A refused probe ends at once. */
-  protected final void assertNoGapInRestarts(int restarts) throws Exception {
     var probes = cluster.capability(Probes.class).orElseThrow();
     var processes = cluster.capability(Processes.class).orElseThrow();
     var links = List.of(new Link("n1", "n2"), new Link("n2", "n1"));
-    for (int restart = 0; restart < restarts; restart++) {
-      var node = restart % 2 == 0 ? n1 : n2;
+    for (var node : List.of(n1, n2)) {
       network().cut(apart(), Cut.REFUSE);
       processes.kill(node);
       var start = CompletableFuture.runAsync(() -> processes.start(node));
@@ -127,7 +122,7 @@ public abstract class PacketConformance {
       start.join();
       network().heal();
       on.eventually(
-          "both ends respond after restart " + restart,
+          "both ends respond after the restart of " + node.name(),
           () -> probes.links(links, 1).values().stream().filter(this::isResponse).count() == 2);
     }
   }

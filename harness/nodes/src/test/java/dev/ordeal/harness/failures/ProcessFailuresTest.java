@@ -41,7 +41,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Tests the outcome of a trial whose child processes or link proxies fail. */
-@Tag("long")
+@Tag("ci")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs /bin/sh")
 class ProcessFailuresTest extends Matrix {
   private static final Duration SHORT = Duration.ofMillis(100);

@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 
 /**
  * A snapshot of the resources that this JVM holds, for detecting leaks: child processes, threads,
- * listening ports, and mounts in a given folder. It excludes the reaper and the shared RPC event
- * loop, which outlive a trial by design.
+ * listening ports, and mounts in a given folder. It excludes the reaper, the reader of sockets and
+ * the shared RPC event loop, which outlive a trial by design.
  */
 record Remains(Set<String> all) {
   private static final String LISTENING = "0A";
@@ -25,6 +25,7 @@ record Remains(Set<String> all) {
     ProcessHandle.current()
         .descendants()
         .filter(child -> reaper == null || child.pid() != reaper.pid())
+        .filter(child -> !child.info().commandLine().orElse("").endsWith(".KernelMain"))
         .forEach(child -> all.add("process " + child.pid() + " " + child.info().command()));
     Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().startsWith("ordeal-"))

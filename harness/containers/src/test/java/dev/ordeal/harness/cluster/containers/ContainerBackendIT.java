@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests behaviour specific to the container backend, such as mapped ports, container logs and
  * startup failures.
  */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 class ContainerBackendIT {
   private static final String DIRECT = "ordeal.containers.direct";

@@ -22,7 +22,7 @@ import org.testcontainers.utility.MountableFile;
 /** Runs the clock conformance tests on the container backend. */
 @NeedsEngine
 @NeedsFaketime
-@Tag("long")
+@Tag("ci")
 class ContainerClocksIT extends ClockConformance {
   private static final ReusedCluster STANDING =
       new ReusedCluster(TestNodes.backend(2).withClocks());

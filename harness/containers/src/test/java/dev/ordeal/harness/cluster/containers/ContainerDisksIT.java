@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the disk conformance tests on the container backend. */
 @NeedsEngine
-@Tag("long")
+@Tag("ci")
 class ContainerDisksIT extends DisksConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(2).withDisks());
 

@@ -29,7 +29,7 @@ import org.testcontainers.utility.DockerImageName;
 import org.testcontainers.utility.TestcontainersConfiguration;
 
 /** Tests the images, user-defined containers and files from which container nodes are created. */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 class ContainerImagesIT {
   @TempDir private Path folder;

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 
 @NeedsEngine
-@Tag("long")
+@Tag("ci")
 class ContainerPortsIT extends PortsConformance {
 
   @Override

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
  * Runs the conformance tests in indirect mode, in which the test cannot reach the addresses of
  * containers, as with Docker Desktop and with rootless and remote engines.
  */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 class IndirectConformanceIT extends ContainersConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3).indirect());

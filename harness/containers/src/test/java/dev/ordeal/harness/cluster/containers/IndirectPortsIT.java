@@ -4,7 +4,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Runs the tests of {@link ContainerPortsIT} in indirect mode. */
 @NeedsEngine
-@Tag("long")
+@Tag("ci")
 class IndirectPortsIT extends ContainerPortsIT {
 
   @Override

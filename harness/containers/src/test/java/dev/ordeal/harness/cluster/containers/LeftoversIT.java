@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the containers and the network of a killed test process are removed, by its reaper or
  * by a later sweep.
  */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 @ExtendWith(Alone.class)
 class LeftoversIT {

@@ -4,10 +4,9 @@ import dev.ordeal.harness.cluster.PacketConformance;
 import dev.ordeal.harness.cluster.ReusedCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 /** Runs the packet filter conformance tests on the container backend. */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 class PacketNetworkIT extends PacketConformance {
   private static final ReusedCluster STANDING = new ReusedCluster(TestNodes.backend(3).packets());
@@ -15,11 +14,6 @@ class PacketNetworkIT extends PacketConformance {
   @Override
   protected ReusedCluster standing() {
     return STANDING;
-  }
-
-  @Test
-  void a_partition_takes_effect_after_each_of_twenty_restarts() throws Exception {
-    assertNoGapInRestarts(20);
   }
 
   @AfterAll

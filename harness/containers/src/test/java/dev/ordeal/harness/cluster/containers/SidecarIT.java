@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.testcontainers.containers.GenericContainer;
 
 /** Tests the sidecars of {@code packets()} with unusual nodes, images and failures. */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 class SidecarIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -3,11 +3,9 @@ package dev.ordeal.harness.cluster.containers;
 import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.ReusedCluster;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 
 /** Runs the container conformance tests on a swarm of two engines. */
 @RequiresSwarm
-@Tag("long")
 class SwarmConformanceIT extends ContainersConformance {
   private static final ReusedCluster STANDING =
       new ReusedCluster(TestNodes.backend(3).on(TestNodes.swarm()));

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
  * engine, and connection errors.
  */
 @RequiresSwarm
-@Tag("long")
 class SwarmIT {
   private static final String CONTEXT = System.getProperty(RequiresSwarm.CONTEXT, "");
 

@@ -93,7 +93,6 @@ class DiskOrphansTest {
   }
 
   @Test
-  @Tag("long")
   void killing_the_server_and_then_the_owner_leaves_no_mount_and_no_data() throws Exception {
     assertNothingIsLeftAfter((owner, server) -> {
       server.destroyForcibly();
@@ -120,7 +119,6 @@ class DiskOrphansTest {
   }
 
   @Test
-  @Tag("long")
   void terminating_the_owner_leaves_no_mount_and_no_data() throws Exception {
     assertNothingIsLeftAfter((owner, server) -> {
       owner.destroy();
@@ -130,7 +128,6 @@ class DiskOrphansTest {
   }
 
   @Test
-  @Tag("long")
   void interrupting_the_owner_leaves_no_mount_and_no_data() throws Exception {
     assertNothingIsLeftAfter((owner, server) -> {
       OwnerJvm.interrupt(owner);

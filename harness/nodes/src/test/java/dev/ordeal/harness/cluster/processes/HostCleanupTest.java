@@ -99,7 +99,6 @@ class HostCleanupTest {
 
   /** The connections stay open, as they seem to when the network between has failed. */
   @Test
-  @Tag("long")
   void nothing_remains_when_the_heartbeats_stop() throws IOException {
     var tokens = partitionedRun();
 
@@ -110,7 +109,6 @@ class HostCleanupTest {
 
   /** The login cannot kill a process that it has started with sudo. */
   @Test
-  @Tag("long")
   void the_rules_stay_as_long_as_a_process_does() throws IOException {
     var backend = EchoNodes.of(1).on(SshHosts.of(TestHosts.H3).config(TestHosts.CONFIG));
     var cluster = EchoNodes.open(backend, folder);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Tests that the network interfaces of a cluster with packet filtering are removed when its JVM is
  * killed.
  */
-@Tag("long")
+@Tag("ci")
 class PacketOrphansIT {
 
   @BeforeAll

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the packet filter conformance tests in a user namespace, even if the user is root. */
-@Tag("long")
+@Tag("ci")
 class UserNamespacePacketsTest extends PacketConformance {
   private static final ReusedCluster STANDING =
       new ReusedCluster(ProcessBackend.of(3, TestNodes.command()).packets());

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the audit of files that have seen writes. Each case lists steps of a {@link FileNode}. */
-@Tag("long")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FileAuditTrial {

@@ -6,7 +6,7 @@ import dev.ordeal.harness.internal.disks.Fuse;
 import org.junit.jupiter.api.Tag;
 
 /** Tests the audit of files on a FUSE disk, which has its own inodes and times. */
-@Tag("long")
+@Tag("ci")
 class FuseFileAuditTrial extends FileAuditTrial {
   @Override
   ProcessBackend backend(JavaCommand command) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Overflows the buffers for reports on closed sockets, which would disturb any parallel test. */
-@Tag("long")
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 class LostReportsTrial {
   /** More reports than the reader's 32 MiB hold, at about 100 bytes each. */

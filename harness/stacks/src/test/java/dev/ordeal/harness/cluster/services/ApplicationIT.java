@@ -24,7 +24,7 @@ import org.springframework.boot.loader.launch.JarLauncher;
 import org.xerial.snappy.Snappy;
 
 /** Runs an application in each of the forms in which it may be built. */
-@Tag("long")
+@Tag("ci")
 class ApplicationIT {
   private static final List<Path> LIBRARIES =
       Stream.of(Zstd.class, Snappy.class, LZ4Factory.class).map(JavaImageBuilder::source).toList();

@@ -19,7 +19,7 @@ import org.testcontainers.containers.wait.strategy.Wait;
 
 /** Tests that connections past the links are found for containers, also after they have closed. */
 @NeedsEngine
-@Tag("long")
+@Tag("ci")
 class BypassIT {
   @TempDir private Path folder;
 

@@ -101,7 +101,6 @@ class ComposeHealthIT {
     }
   }
 
-  @Tag("long")
   @ParameterizedTest
   @MethodSource("cases")
   void the_same_check_runs_as_in_compose(String image, String check, String mark) throws Exception {
@@ -121,7 +120,6 @@ class ComposeHealthIT {
     }
   }
 
-  @Tag("long")
   @Test
   void a_failing_check_of_the_image_matters_only_to_service_healthy() throws Exception {
     String failing = CHECK + "[\"java\", \"--no-such-option\"]";
@@ -131,7 +129,6 @@ class ComposeHealthIT {
     assertUnhealthy(stack(failing, "{retries: 1}", "service_healthy"), "--no-such-option");
   }
 
-  @Tag("long")
   @Test
   void a_check_that_exceeds_its_timeout_fails() throws Exception {
     assertUnhealthy(
@@ -139,7 +136,6 @@ class ComposeHealthIT {
   }
 
   /** The image has no {@code /bin/sh}. */
-  @Tag("long")
   @Test
   void the_shell_form_ignores_the_shell_of_the_image() throws Exception {
     assertUnhealthy(

@@ -104,7 +104,6 @@ class ComposeIT {
   }
 
   @Test
-  @Tag("long")
   void a_trial_changes_only_its_own_copy_of_a_bind_mount() throws IOException {
     Path data = Files.createDirectories(folder.resolve("files/inner")).getParent();
     Files.writeString(data.resolve("inner/kept.txt"), "original");
@@ -149,7 +148,6 @@ class ComposeIT {
   }
 
   @Test
-  @Tag("long")
   void a_bind_mount_that_is_too_large_to_copy_is_rejected() throws IOException {
     try (var sparse = new RandomAccessFile(folder.resolve("large").toFile(), "rw")) {
       sparse.setLength(2L << 30);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the keys of a Compose file on the running containers of one cluster. */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ComposeKeysIT {

@@ -11,6 +11,7 @@ import dev.ordeal.harness.internal.classpath.HelperJvm;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.ProcessIdentity;
 import dev.ordeal.harness.internal.reaper.ProcessTree;
+import dev.ordeal.testing.Imitation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +21,14 @@ import java.util.List;
 import java.util.Optional;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that PostgreSQL leaves no process and no System V segment, however it ends. */
-@Tag("long")
+@Tag("ci")
 @Timeout(600)
 class PostgresLeftoversIT {
   private static final Duration AMPLE = Duration.ofMinutes(3);
@@ -91,6 +93,12 @@ class PostgresLeftoversIT {
     }
     checks.forEach(await().atMost(AMPLE)::untilAsserted);
     assertThat(folder.resolve("db.log")).content().contains("a \"b\" & % ", "automatic recovery");
+  }
+
+  @Test
+  void nothing_is_left_on_macos() throws IOException, InterruptedException {
+    Imitation.MACOS.assertPass(
+        folder, PostgresLeftoversIT.class, "kills_and_restarts_leave_nothing(boolean)");
   }
 
   @ParameterizedTest

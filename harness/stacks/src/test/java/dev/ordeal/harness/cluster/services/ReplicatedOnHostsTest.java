@@ -49,7 +49,6 @@ class ReplicatedOnHostsTest {
   }
 
   @Test
-  @Tag("long")
   void an_outsider_cannot_connect_to_redis_shards_or_their_bus() throws IOException {
     assertClosed(Service.redis("db").replicated(Replication.SHARDED), 18);
   }

@@ -27,7 +27,6 @@ class StackIT {
   @TempDir private Path folder;
 
   @Test
-  @Tag("long")
   void a_container_keeps_its_changes_to_given_files() throws IOException {
     Fuse.required();
     var app = Callers.container("app", 8080);
@@ -88,7 +87,6 @@ class StackIT {
   }
 
   @Test
-  @Tag("long")
   void a_testcontainers_object_is_started_by_each_trial_or_used_as_it_runs() throws IOException {
     try (var container = new GenericContainer<>(Callers.IMAGE.build())) {
       container
@@ -120,7 +118,6 @@ class StackIT {
   }
 
   @Test
-  @Tag("long")
   void a_restart_runs_the_wait_strategy_and_a_failed_wait_keeps_the_log() throws IOException {
     var responses = new CopyOnWriteArrayList<String>();
     var strategy =
@@ -153,7 +150,6 @@ class StackIT {
   }
 
   @Test
-  @Tag("long")
   void a_jvm_is_dumped_in_an_image_without_tools() throws IOException {
     var reduced = Callers.container("reduced", 8081).environment("JAVA_TOOL_OPTIONS", "-Xrs");
     var stack = Stack.of(Callers.container("app", 8080), reduced);

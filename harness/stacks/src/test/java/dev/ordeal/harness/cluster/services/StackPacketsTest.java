@@ -49,7 +49,6 @@ class StackPacketsTest {
   }
 
   @Test
-  @Tag("long")
   @NeedsEngine
   void with_packets_containers_reach_each_other_directly_and_by_name() throws IOException {
     var db = Callers.container("db", 5432);

@@ -64,7 +64,6 @@ class AgentContainerIT {
 
   @ParameterizedTest
   @ValueSource(strings = {IoAuditTest.PAY, "pay:7000"})
-  @Tag("long")
   void a_hidden_connection_of_a_container_is_noticed(String address, @TempDir Path folder)
       throws IOException {
     var server = IoAuditTest.serve();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pulls from a slow registry on loopback, which requires an engine on this machine. */
-@Tag("long")
+@Tag("ci")
 @NeedsEngine
 class SlowPullIT {
   private final List<String> reports = new ArrayList<>();

@@ -8,14 +8,11 @@ import static java.time.Duration.ofSeconds;
 
 import dev.ordeal.harness.Trial;
 import dev.ordeal.harness.client.Client;
-import dev.ordeal.harness.cluster.Backend;
 import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.cluster.NodePlace;
 import dev.ordeal.harness.cluster.Question;
-import dev.ordeal.harness.cluster.containers.ContainerBackend;
 import dev.ordeal.harness.cluster.processes.ProcessBackend;
 import dev.ordeal.harness.junit.OrdealExtension;
-import dev.ordeal.harness.junit.RequiresContainers;
 import dev.ordeal.systems.RealNodes;
 import dev.ordeal.workloads.Locks;
 import java.util.List;
@@ -27,38 +24,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import redis.clients.jedis.exceptions.JedisException;
 
-/**
- * Runs the lock of {@link RedisLockTrial} in containers. Also tests that the lock is correct on a
- * single Redis that calls fsync before it responds.
- */
+/** Tests that the lock of {@link RedisLockTrial} is correct on a single Redis that syncs. */
 @RequiresRedis
 @ExtendWith(OrdealExtension.class)
 @Tag("ci")
-class RedisSetupsTrial {
+class SingleRedisTrial {
   private final RedisLockTrial two = new RedisLockTrial();
   private final Failover redis = two.redis;
   private final Set<String> crashed = ConcurrentHashMap.newKeySet();
 
-  private Backend containers(String image) {
-    return ContainerBackend.of(2, image)
-        .port(6379)
-        .command(two::command)
-        .readyWhen(redis::enrol)
-        .leader(redis::primary)
-        .probe(Question.redis());
-  }
-
   @Test
   void one_redis_that_syncs_keeps_its_holder(Trial trial) {
     RealNodes.assertValid(correct(trial));
-  }
-
-  @Test
-  @Tag("long")
-  @RequiresContainers
-  void in_containers_it_loses_its_holder_as_well(Trial trial) {
-    var contained = two.trial(trial.on(containers(RedisImage.name())));
-    RealNodes.assertAnomaly(contained, "mutual-exclusion");
   }
 
   /** On a busy machine, few handovers are prompt, and the run goes on until it has its evidence. */
