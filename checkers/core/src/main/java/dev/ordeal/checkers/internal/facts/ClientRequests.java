@@ -48,6 +48,14 @@ public record ClientRequests(List<Tally> functions) {
     return functions.stream().anyMatch(Tally::isBeyondChance);
   }
 
+  /**
+   * Returns whether some function has succeeded without a request, and is not shown to use the
+   * links.
+   */
+  public boolean suggestBypass() {
+    return functions.stream().anyMatch(one -> one.silent() > 0 && !one.isBeyondChance());
+  }
+
   /** Returns those of a run; empty for a simulation and for a run before format 18. */
   public static Optional<ClientRequests> in(RecordedFacts recorded) {
     return PlainFields.lenient(recorded.measurements())

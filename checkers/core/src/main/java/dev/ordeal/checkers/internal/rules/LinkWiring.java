@@ -156,7 +156,7 @@ record LinkWiring(
    */
   private Optional<Gap> unmeasured(String subject, List<LinkUse> callers) {
     if (shownBy(subject).isPresent()
-        || (subject.equals(LinkFacts.CLIENTS) && clientRequests() >= successes)) {
+        || (subject.equals(LinkFacts.CLIENTS) && hasRequestPerSuccess())) {
       return Optional.empty();
     }
     String text = "Some direct connections could have bypassed %s unnoticed: %s.";
@@ -169,11 +169,14 @@ record LinkWiring(
             Gap.of(Cause.LINK_UNMEASURED, subject, text.formatted(LinkFacts.name(subject), why)));
   }
 
-  private long clientRequests() {
-    return links.uses().stream()
-        .filter(use -> use.from().equals(LinkFacts.CLIENTS))
-        .mapToLong(LinkUse::requests)
-        .sum();
+  /** The total alone could consist of the retries and the failures of another function. */
+  private boolean hasRequestPerSuccess() {
+    long total =
+        links.uses().stream()
+            .filter(use -> use.from().equals(LinkFacts.CLIENTS))
+            .mapToLong(LinkUse::requests)
+            .sum();
+    return total >= successes && requests.filter(ClientRequests::suggestBypass).isEmpty();
   }
 
   private Optional<String> blindness(

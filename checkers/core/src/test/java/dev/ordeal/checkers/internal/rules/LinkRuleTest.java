@@ -184,6 +184,22 @@ class LinkRuleTest {
         .isEqualTo("link-unverified:clients link-unmeasured:clients");
   }
 
+  @ParameterizedTest
+  @CsvSource({"50, 0, ''", "49, 1, ''", "1, 0, ''", "10, 40, link-unmeasured:clients"})
+  void the_requests_of_one_function_do_not_stand_for_another_if_bypasses_are_unmeasured(
+      long matched, long silent, String expected) {
+    String fault = "nemesis invoke slow\nnemesis info slow {%s, bit true}\n".formatted(CLIENT_LINK);
+    var strays = new StrayTraffic(0, "", "no table");
+    var use = new LinkUse("clients", "queue", 500, List.of(), strays, false, "");
+    var requests =
+        new ClientRequests(
+            List.of(
+                new ClientRequests.Tally("read", 50, 0, 0, 0),
+                new ClientRequests.Tally("write", matched, 0, 0, silent)));
+
+    assertThat(codes(check(fault, Map.of(), use, requests::addedTo))).isEqualTo(expected);
+  }
+
   @Test
   void the_delay_of_a_list_is_untested_if_no_operation_matches_a_request() {
     Evidence evidence = ofClients("slow", "experiment.1", CLIENT_LINK, 0, same -> same);
