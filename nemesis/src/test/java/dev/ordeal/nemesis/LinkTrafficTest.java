@@ -102,7 +102,10 @@ class LinkTrafficTest extends SimulatedFaults {
     var fault = Fault.partition(Shape.CLIENTS);
     var nemesis = nemesis(fault);
     assertThat(inject(nemesis, fault).get("bit")).isEqualTo(false);
-    assertThat(heal(nemesis, fault).get("probe")).asString().contains("no client ever used");
+    assertThat(heal(nemesis, fault).get("probe"))
+        .asString()
+        .contains("no client ever used")
+        .doesNotContain("withoutTraffic");
     inject(nemesis, fault);
     assertThat(testbed.responding()).hasSizeLessThan(Testbed.NAMES.size());
     assertThat(heal(nemesis, fault).get("bit")).isEqualTo(true);

@@ -107,7 +107,7 @@ final class UnusedLinks {
                 .sorted()
                 .collect(Collectors.joining(" or "))
             + ": do clients connect to node.address()?"
-            + IF_INTENDED;
+            + (ever.stream().anyMatch(UnusedLinks::isOfClients) ? IF_INTENDED : "");
   }
 
   /** A stack cannot drop packets, and clients always connect through the proxies. */
