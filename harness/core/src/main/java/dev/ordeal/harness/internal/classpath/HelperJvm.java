@@ -62,7 +62,10 @@ public record HelperJvm(Class<?> mainClass, String classPath, List<String> flags
     command.add(mainClass.getName());
     command.addAll(arguments);
     var builder = new ProcessBuilder(command);
-    builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    builder
+        .environment()
+        .keySet()
+        .removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
     return builder;
   }
 }

@@ -49,14 +49,15 @@ public final class Kernel {
   }
 
   private Kernel() throws IOException {
-    // The JVM's own log would go to the standard output, between the replies.
+    // The JVM's own log and its thread dumps would go to the standard output, between the replies.
     var builder =
         HelperJvm.with(
                 List.of(Libc.class),
                 KernelMain.class,
                 "--enable-native-access=ALL-UNNAMED",
                 "-Xmx256m",
-                "-Xlog:disable")
+                "-Xlog:disable",
+                "-XX:+DisplayVMOutputToStderr")
             .process(List.of(), List.of())
             .redirectError(Redirect.DISCARD);
     process = builder.start();

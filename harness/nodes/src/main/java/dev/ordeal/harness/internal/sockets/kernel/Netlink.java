@@ -34,21 +34,24 @@ final class Netlink implements AutoCloseable {
   /** The time after which that thread notices that its subscription is closed. */
   private static final Duration LONGEST_WAIT = Duration.ofMillis(200);
 
-  private final Arena arena = Arena.ofAuto();
-  private final MemorySegment datagram = arena.allocate(1 << 16);
+  private final Arena arena;
+  private final MemorySegment datagram;
   private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
   private final int descriptor;
   private boolean isComplete = true;
   private boolean isClosed;
 
-  private Netlink() throws IOException {
+  private Netlink(Arena arena) throws IOException {
+    this.arena = arena;
+    datagram = arena.allocate(1 << 16);
     descriptor = (int) require(Libc.sockDiag());
   }
 
   /** Sends a request, and returns the whole response. */
   static Reply query(byte[] request) throws IOException {
-    try (var socket = new Netlink()) {
-      var data = socket.arena.allocateFrom(JAVA_BYTE, request);
+    try (var arena = Arena.ofConfined();
+        var socket = new Netlink(arena)) {
+      var data = arena.allocateFrom(JAVA_BYTE, request);
       require(Libc.send(socket.descriptor, data));
       // Each read makes the kernel queue the next part.
       return socket.take();
@@ -57,7 +60,7 @@ final class Netlink implements AutoCloseable {
 
   /** Subscribes to the reports on closed sockets. */
   static Netlink subscribe() throws IOException {
-    var socket = new Netlink();
+    var socket = new Netlink(Arena.ofAuto());
     try {
       socket.join(ALL_DESTROY_GROUPS);
     } catch (IOException failure) {
