@@ -1,6 +1,6 @@
 package dev.ordeal.harness.internal;
 
-import dev.ordeal.results.internal.environment.Daemons;
+import dev.ordeal.harness.internal.time.RunClock;
 import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -36,7 +36,7 @@ public final class InParallel {
   private static <T> CompletableFuture<Boolean> begin(
       String what, T thing, Consumer<? super T> work) {
     var done = new CompletableFuture<Boolean>();
-    Daemons.startVirtual(
+    RunClock.startWatched(
         "ordeal-" + what.replace(' ', '-'),
         () -> {
           try {

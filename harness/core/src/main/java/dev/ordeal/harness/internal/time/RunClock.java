@@ -51,6 +51,18 @@ public final class RunClock {
     return canStop ? read() : System.nanoTime();
   }
 
+  /**
+   * Runs a task that mostly waits, and may call the user's code, in a new thread. That thread is
+   * virtual unless this JVM is debugged, because the JVM does not list suspended virtual threads.
+   */
+  public static void startWatched(String name, Runnable task) {
+    if (IS_DEBUGGED) {
+      Daemons.start(name, task);
+    } else {
+      Daemons.startVirtual(name, task);
+    }
+  }
+
   /** Returns whether a debugger may stop this clock. */
   public static boolean isDebugging() {
     return IS_DEBUGGED || Setting.DEBUG.find().isPresent();

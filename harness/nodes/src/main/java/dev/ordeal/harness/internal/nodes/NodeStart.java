@@ -4,7 +4,6 @@ import dev.ordeal.harness.cluster.Node;
 import dev.ordeal.harness.internal.Waiting;
 import dev.ordeal.harness.internal.nodes.StartFailure.Kind;
 import dev.ordeal.harness.internal.time.RunClock;
-import dev.ordeal.results.internal.environment.Daemons;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -77,7 +76,7 @@ final class NodeStart {
   }
 
   void begin() {
-    Daemons.startVirtual("ordeal-start-" + node.name(), this::run);
+    RunClock.startWatched("ordeal-start-" + node.name(), this::run);
   }
 
   /** Makes this start fail after a few exits without faults, and not only at its timeout. */
