@@ -104,7 +104,6 @@ class ConnectionFaultsTest {
   })
   void a_fault_is_confirmed_by_what_it_did(String text, String seen, int arrived, String evidence)
       throws Exception {
-    if (seen.equals("reset")) {}
     Fault fault = Plan.parse(text).faults().get(0);
     var nemesis = RealFaults.nemesis(fault);
     nemesis.requireSupport(cluster);

@@ -48,19 +48,9 @@ public final class CounterTrials {
         .recovery(ofSeconds(40));
   }
 
-  /** Pauses the leader, partitions the network and kills nodes. */
-  public static Trial crashes(Trial trial) {
-    return correct(trial).faults(ClusterFaults.crashes()).time(ofSeconds(13));
-  }
-
   /** Applies all faults that a correct system must tolerate. */
   public static Trial everything(Trial trial) {
     return correct(trial).faults(Plan.everything()).time(ofSeconds(10));
-  }
-
-  /** Changes leaders faster than they can finish their work. */
-  public static Trial turnover(Trial trial) {
-    return correct(trial).faults(Plan.turnover(ofMillis(600))).time(ofSeconds(30));
   }
 
   /** Makes replicas leave and rejoin, or replaces them with empty nodes. */

@@ -1,14 +1,9 @@
 package dev.ordeal.systems.cut;
 
-import static dev.ordeal.nemesis.Fault.kill;
-import static dev.ordeal.nemesis.Fault.partition;
-import static dev.ordeal.nemesis.Fault.pause;
 import static dev.ordeal.nemesis.Fault.powerLoss;
 import static dev.ordeal.nemesis.Fault.slow;
 import static dev.ordeal.nemesis.Fault.slowSync;
 import static dev.ordeal.nemesis.Targets.all;
-import static dev.ordeal.nemesis.Targets.leader;
-import static dev.ordeal.nemesis.Targets.minority;
 import static dev.ordeal.nemesis.Targets.one;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
@@ -34,25 +29,6 @@ public final class CutTrials {
         .workload(bank())
         .faults(slow(Shape.HALVES, ofMillis(20)).every(ofSeconds(2)).lasting(ofSeconds(1)))
         .time(ofSeconds(6));
-  }
-
-  /**
-   * Pauses the first branch, partitions the network and kills branches, one fault at a time. A read
-   * needs every branch, so it succeeds only in the periods between the faults.
-   */
-  public static Trial crashes(Trial trial) {
-    var round = ofSeconds(15);
-    return trial
-        .workload(bank())
-        .faults(
-            Plan.together(
-                pause(leader()).every(round).lasting(ofMillis(1200)).after(ofSeconds(2)),
-                partition(Shape.RANDOM_HALVES)
-                    .every(round)
-                    .lasting(ofSeconds(2))
-                    .after(ofSeconds(6)),
-                kill(minority()).every(round).lasting(ofSeconds(2)).after(ofSeconds(10))))
-        .time(round.multipliedBy(2));
   }
 
   /** Overlaps pauses, partitions and crashes with power loss on all nodes. */

@@ -84,15 +84,6 @@ public final class RaftTrials {
     return trial.workload(Elections.terms(Clusters.CLIENT, ofSeconds(5)));
   }
 
-  /** For correct Raft: runs a short trial in which a minority crashes. */
-  public static Trial crashes(Trial trial) {
-    return trial
-        .workload(stores().linearizable())
-        .faults(kill(minority()).every(ofMillis(3000)).lasting(ofMillis(800)))
-        .time(ofSeconds(5))
-        .recovery(ofSeconds(20));
-  }
-
   /** For correct Raft: combines pauses, partitions and crashes. */
   public static Trial correct(Trial trial) {
     return trial

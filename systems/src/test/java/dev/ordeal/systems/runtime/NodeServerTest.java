@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -184,6 +187,29 @@ class NodeServerTest {
                 badClient.line();
               })
           .isInstanceOf(IOException.class);
+    }
+  }
+
+  @Test
+  void only_an_array_that_can_restore_its_data_starts_with_a_corrupt_log() throws Exception {
+    Path data = folder.resolve("n1");
+    try (var storage = new FileStorage(data, Runnable::run, Assertions::fail)) {
+      for (long number = 1; number <= 4; number++) {
+        var synced = new CountDownLatch(1);
+        storage.write("k", Bodies.of("number", number));
+        storage.sync(synced::countDown);
+        synced.await();
+      }
+    }
+    byte[] damaged = Files.readAllBytes(data.resolve(RecordLog.FILE));
+    damaged[0] ^= 1;
+    Files.write(data.resolve(RecordLog.FILE), damaged);
+
+    assertThatThrownBy(() -> cluster("storage-mirrored", 3)).hasMessageContaining("is corrupt");
+    start("storage-verified", 1);
+
+    try (LineClient client = client("c1", 1)) {
+      assertThat(client.request("type", "ping")).containsEntry("type", "ping_ok");
     }
   }
 

@@ -1,12 +1,16 @@
 package dev.ordeal.harness.failures;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.HotSpotDiagnosticMXBean.ThreadDumpFormat;
 import dev.ordeal.harness.internal.platform.Platform;
 import dev.ordeal.harness.internal.reaper.ReaperHandle;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,6 +19,7 @@ import java.util.stream.Collectors;
  * the shared RPC event loop, which outlive a trial by design.
  */
 record Remains(Set<String> all) {
+  private static final Pattern THREAD = Pattern.compile("(?m)^#\\d+ \"ordeal-(?!rpc)[^\"]*\"");
   private static final String LISTENING = "0A";
   private static final int STATE = 3;
   private static final int INODE = 9;
@@ -27,10 +32,7 @@ record Remains(Set<String> all) {
         .filter(child -> reaper == null || child.pid() != reaper.pid())
         .filter(child -> !child.info().commandLine().orElse("").endsWith(".KernelMain"))
         .forEach(child -> all.add("process " + child.pid() + " " + child.info().command()));
-    Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> thread.getName().startsWith("ordeal-"))
-        .filter(thread -> !thread.getName().startsWith("ordeal-rpc"))
-        .forEach(thread -> all.add("thread " + thread.threadId() + " " + thread.getName()));
+    addThreads(all);
     if (!Platform.current().isLinux()) {
       return new Remains(all);
     }
@@ -41,6 +43,19 @@ record Remains(Set<String> all) {
           .forEach(mount -> all.add("mount " + mount));
     }
     return new Remains(all);
+  }
+
+  /** Only a dump to a file has the virtual threads. */
+  private static void addThreads(Set<String> all) throws IOException {
+    Path dump = Files.createTempFile("threads", ".txt");
+    Files.delete(dump);
+    try {
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+          .dumpThreads(dump.toString(), ThreadDumpFormat.TEXT_PLAIN);
+      THREAD.matcher(Files.readString(dump)).results().forEach(one -> all.add(one.group()));
+    } finally {
+      Files.deleteIfExists(dump);
+    }
   }
 
   /** Adds this process's listening sockets, which proc(5) identifies by inode. */
