@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the example {@code orders}, from which the tutorial for applications takes its code. */
 class OrdersIT {
   @BeforeAll
-  static void requirePostgresql() {
+  static void requirePostgresql() throws IOException {
     Programs.assumeInstalled();
   }
 
