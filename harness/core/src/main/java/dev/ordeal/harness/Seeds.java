@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
  *
  * <pre>{@code
  * @Test
- * @Tag("ci")
+ * @Tag("long")
  * void whatever_the_seed(Trial trial) {
  *   Seeds.configured().assertAnomaly(LockTrials.lease(trial.on(backend)), "stale-token-write");
  * }
